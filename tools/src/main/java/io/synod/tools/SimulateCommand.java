@@ -27,6 +27,7 @@ import io.synod.simulator.SimOptions;
 import io.synod.simulator.SimReport;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.SimTotals;
+import io.synod.tools.bank.SnapshotSeeds;
 import io.synod.tools.bank.TransactionSearch;
 import io.synod.tools.bank.TransactionSeeds;
 import io.synod.tools.cluster.ToolCommand;
@@ -82,7 +83,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         names = "--scenario",
         paramLabel = "NAME",
         description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog, zones, restarts, " +
-            "transactions or nodes. Default: faults for a single seed, else all except transactions and nodes.")
+            "transactions, snapshot-reads or nodes. Default: faults for a single seed, else all except the last three.")
     private String scenarioName;
 
     @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
@@ -114,6 +115,10 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         {
             return runWorkloads(TransactionSeeds::run, isSingle);
         }
+        if ("snapshot-reads".equals(scenarioName))
+        {
+            return runWorkloads(SnapshotSeeds::run, isSingle);
+        }
         if ("nodes".equals(scenarioName))
         {
             return runWorkloads(NodeSeeds::run, isSingle);
@@ -121,7 +126,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
-                " must be faults, measured, wide-area, many-logs, catalog, zones, restarts, transactions or nodes"));
+                " must be faults, measured, wide-area, many-logs, catalog, zones, restarts, transactions, " +
+                "snapshot-reads or nodes"));
         if (!isSingle)
         {
             return runMany(List.of(scenario));

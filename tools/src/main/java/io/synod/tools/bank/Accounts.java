@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.AsyncTransaction;
+import io.synod.transactions.AsyncTransactionReads;
 
 /**
  * A bank whose total never changes. An empty account has no key, so transfers create and delete keys, and audits meet
@@ -68,7 +69,7 @@ public record Accounts(int count, long total)
     }
 
     /** Adds up all accounts with one range read. */
-    public CompletableFuture<Long> sum(final AsyncTransaction tx)
+    public CompletableFuture<Long> sum(final AsyncTransactionReads tx)
     {
         return tx.list(KeyRange.prefix(PREFIX))
             .thenApply(all -> all.stream().mapToLong(account -> Long.parseLong(account.text())).sum());

@@ -44,6 +44,15 @@ class TransactionSeedsTest
     }
 
     @Test
+    void snapshotReadsSeeWholeTransactionsUnderFaultsAndSplits()
+    {
+        for (long seed = 1; seed <= Integer.getInteger("synod.seeds", 4); seed++)
+        {
+            assertNull(SnapshotSeeds.run(seed).failure(), "seed " + seed);
+        }
+    }
+
+    @Test
     void aSeedDecidesTheWholeRun()
     {
         final List<String> first = new ArrayList<>();
