@@ -117,6 +117,11 @@ final class ClosedLoops
         return latencies.getValueAtPercentile(50) / 1e3;
     }
 
+    double p99Us()
+    {
+        return latencies.getValueAtPercentile(99) / 1e3;
+    }
+
     /** The longest time in which no request has completed. */
     double longestPauseMs()
     {

@@ -45,7 +45,7 @@ import io.synod.transactions.PartitionedStore;
     name = "transactions",
     mixinStandardHelpOptions = true,
     description = "Compares transactions and atomic appends with writes to one log: latency, throughput, contended " +
-    "keys, and the delays from a backup and from a killed member. Use --forced for the default durability.")
+    "keys, and the delays from a snapshot read, a backup and a killed member. Use --forced for the default durability.")
 final class TransactionsCommand implements Callable<Integer>
 {
     private static final int PARTITIONS = 8;
@@ -71,8 +71,13 @@ final class TransactionsCommand implements Callable<Integer>
 
     @Option(
         names = "--only", split = ",", paramLabel = "RUN",
-        description = "Some of put, one, two, transfer, append, atomic, hot, backup and kill (default: all).")
+        description = "Some of put, one, two, transfer, append, atomic, hot, scan, backup and kill (default: all).")
     private List<String> only = List.of();
+
+    @Option(
+        names = "--scan-keys", defaultValue = "1000000",
+        description = "Keys that a snapshot read scans (default: ${DEFAULT-VALUE}).")
+    private int scanKeys;
 
     private final StringBuilder report = new StringBuilder();
 
@@ -84,9 +89,14 @@ final class TransactionsCommand implements Callable<Integer>
         {
             throw new ConfigException("--seconds must be in (0, 3600], and --warm-up in [0, 3600]");
         }
-        if (!List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "backup", "kill").containsAll(only))
+        if (!List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "scan", "backup", "kill")
+            .containsAll(only))
         {
             throw new ConfigException("--only=" + String.join(",", only) + " names an unknown run: see --help");
+        }
+        if (scanKeys < 1_000 || scanKeys > 100_000_000)
+        {
+            throw new ConfigException("--scan-keys must be in [1000, 100000000]");
         }
         final Map<String, String> settings = new HashMap<>(Profile.DEFAULT.settings());
         settings.put("namedLogs", "true");
@@ -129,6 +139,10 @@ final class TransactionsCommand implements Callable<Integer>
         if (isWanted("hot"))
         {
             contend(eight);
+        }
+        if (isWanted("scan"))
+        {
+            say("%n%s", new ScanUnderWrites(client.logs(), scanKeys).measure(warmUpSeconds, seconds));
         }
         if (isWanted("backup"))
         {

@@ -23,7 +23,7 @@ public final class Bank implements Workload
     /** The store's name. */
     public static final String STORE = "bank";
 
-    private static final Grant GRANT = new Grant(STORE, "--may append,read --logs " + STORE + "/");
+    static final Grant GRANT = new Grant(STORE, "--may append,read --logs " + STORE + "/");
 
     @Override
     public List<Grant> grants()
@@ -80,9 +80,15 @@ public final class Bank implements Workload
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
         final PartitionedStore bank = Application.await(PartitionedStore.open(auditor.logs(), STORE));
+        return Map.of(STORE, checkedReceipts(bank.transact(tx -> tx.list(KeyRange.all()))));
+    }
+
+    /** Returns the ids of the receipts among all keys, and reports a violation unless they explain the balances. */
+    static List<String> checkedReceipts(final List<KeyValue> keys)
+    {
         final Map<String, Long> unexplained = new TreeMap<>();
         final List<String> ids = new ArrayList<>();
-        for (final KeyValue found : bank.transact(tx -> tx.list(KeyRange.all())))
+        for (final KeyValue found : keys)
         {
             final String account = found.key().substring(0, 1);
             if (found.key().equals(account))
@@ -101,6 +107,6 @@ public final class Bank implements Workload
         {
             Event.VIOLATION.report("the bank's balances differ from its receipts", unexplained);
         }
-        return Map.of(STORE, ids);
+        return ids;
     }
 }

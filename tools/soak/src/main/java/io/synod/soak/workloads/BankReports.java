@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.node.SynodClient;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.Transaction;
+
+/**
+ * Uses what release 0.2.0 has added on the {@link Bank}: transfers with adds, reverse scans and range deletes, and
+ * snapshot reads with read-only credentials.
+ */
+public final class BankReports implements Workload
+{
+    private static final Grant READER = new Grant("bank-reader", "--may read --logs " + Bank.STORE + "/");
+    /** The members are not upgraded yet, or the manual says to read again. */
+    private static final Set<Reason> EXPECTED = Set.of(Reason.UNSUPPORTED, Reason.TRUNCATED, Reason.CLUSTER_REPLACED);
+
+    private interface Step
+    {
+        void run(PartitionedStore bank) throws Exception;
+    }
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(READER);
+    }
+
+    @Override
+    public void start(final Application application)
+    {
+        if (Application.isReleased())
+        {
+            return;
+        }
+        final Random random = new Random(Application.setting("instance").hashCode() + 1L);
+        repeat(application, "bank-adds", Bank.GRANT, bank ->
+        {
+            final String id = application.newId();
+            final String from = Bank.anyAccount(random);
+            final String to = Bank.anyAccount(random);
+            Application.write(Bank.STORE, id, Bank.STORE, () -> bank.transact(tx -> transfer(tx, from, to, id)));
+        });
+        repeat(application, "bank-reports", READER, bank ->
+        {
+            Thread.sleep(1_000);
+            Bank.checkedReceipts(bank.readSnapshot(reads -> reads.stream(KeyRange.all()).toList()));
+        });
+    }
+
+    /** It also deletes the account's receipts and writes them again, which must lose none. */
+    private static String transfer(final Transaction tx, final String from, final String to, final String id)
+    {
+        final KeyRange range = KeyRange.prefix(from + "/");
+        final List<KeyValue> receipts = tx.listReverse(range, 20);
+        if (!receipts.isEmpty())
+        {
+            tx.delete(range.after(receipts.get(receipts.size() - 1).key()));
+            receipts.forEach(receipt -> tx.put(receipt.key(), receipt.value()));
+        }
+        tx.add(from, -1);
+        tx.add(to, 1);
+        tx.put(from + "/" + id, to);
+        return id;
+    }
+
+    private static void repeat(final Application application, final String task, final Grant grant, final Step step)
+    {
+        application.run(task, () ->
+        {
+            final PartitionedStore bank =
+                Application.await(PartitionedStore.open(application.client(grant).logs(), Bank.STORE));
+            while (true)
+            {
+                try
+                {
+                    step.run(bank);
+                }
+                catch (final SynodException ex)
+                {
+                    if (!EXPECTED.contains(ex.reason()))
+                    {
+                        throw ex;
+                    }
+                    Application.log(task + " tries again", ex);
+                }
+            }
+        });
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor)
+    {
+        // The bank's audit covers these transfers.
+        return Map.of();
+    }
+}
