@@ -57,6 +57,7 @@
         <module>integrations/jdbc</module>
         <module>integrations/micrometer</module>
         <module>integrations/spring-boot</module>
+        <module>integrations/spring-boot-3</module>
         <module>integrations/xa</module>
         <module>tools/manual</module>
         <module>tools/bom</module>

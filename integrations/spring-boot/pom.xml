@@ -11,12 +11,12 @@
     </parent>
     <artifactId>synod-spring-boot-starter</artifactId>
     <name>Synod: integrations/spring-boot</name>
-    <description>A Synod node or client, annotated listeners, health and metrics for Spring Boot applications</description>
+    <description>A Synod node or client, annotated listeners, topics, health and metrics for Spring Boot applications</description>
 
     <properties>
         <synod.moduleName>io.synod.spring</synod.moduleName>
         <synod.publicSources>io/synod/spring/*.java</synod.publicSources>
-        <synod.links>${synod.linkNode}</synod.links>
+        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- Spring binds properties by parameter name. -->
         <maven.compiler.parameters>true</maven.compiler.parameters>
@@ -46,8 +46,33 @@
             <version>${project.version}</version>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-partitions</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-jdbc</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-sql</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <!-- Boot 3's JSON library. -->
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>
@@ -68,6 +93,21 @@
         <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-starter-jackson</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-jdbc</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.postgresql</groupId>
+            <artifactId>postgresql</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

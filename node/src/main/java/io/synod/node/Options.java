@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import io.synod.options.Option;
 import io.synod.options.OptionText;
 import io.synod.protocol.ConfigException;
 
@@ -115,6 +117,24 @@ public final class Options
     private static boolean startsWith(final byte[] bytes, final int first, final int second)
     {
         return bytes.length >= 2 && (bytes[0] & 0xFF) == first && (bytes[1] & 0xFF) == second;
+    }
+
+    /**
+     * Finds an option by a name in another case or with other separators, as from an environment variable.
+     *
+     * @param spelling such as {@code RETENTION_MAX_BYTES} or {@code named-logs}.
+     * @return the name that the builders take, or the argument if no option of a member or a client matches it.
+     */
+    public static String name(final String spelling)
+    {
+        return Stream.concat(NodeOptions.ofMember().stream(), NodeOptions.ofClient().stream()).map(Option::name)
+            .filter(name -> withoutSeparators(name).equalsIgnoreCase(withoutSeparators(spelling))).findFirst()
+            .orElse(spelling);
+    }
+
+    private static String withoutSeparators(final String name)
+    {
+        return name.replaceAll("[._-]", "");
     }
 
     /**

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.spring;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ToLongFunction;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -15,139 +19,182 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ReflectionUtils;
 
 import io.synod.Codec;
-import io.synod.Listener;
+import io.synod.ListenerStatus;
 import io.synod.Message;
-import io.synod.OrderedLog;
-import io.synod.Start;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
-import io.synod.spring.SynodListener.From;
+import io.synod.spring.ListenerSource.Run;
+import io.synod.topics.TopicRecord;
 
 /** One validated {@link SynodListener} method, and its listener while it runs. */
-final class ListenerMethod implements AutoCloseable
+final class ListenerMethod
 {
+    /** The place of the method that this thread is running. */
+    private static final ThreadLocal<String> RUNNING = new ThreadLocal<>();
+
     /** As in {@code billing.onOrder}: the bean and the method. */
     private final String place;
-    /** Empty if the position is not saved. */
-    private final String name;
-    private final Start from;
+    private final ListenerSource source;
     private final Object bean;
     private final Method method;
-    private final boolean takesMessage;
+    private final boolean takesList;
+    /** Whether the method takes a {@link Message} or a {@link TopicRecord} instead of the value. */
+    private final boolean takesRecord;
     private final Codec<?> codec;
     private final LongAdder handled = new LongAdder();
+    /** One for each start of the context, so that the counts of earlier runs stay in the metrics. */
+    private final List<Run> runs = new CopyOnWriteArrayList<>();
     private volatile long lastSequence;
-    /** Null until the first start. */
-    private volatile Listener listener;
 
     /** Throws a {@link ConfigException} if the method cannot be a listener. */
     ListenerMethod(
         final ConfigurableListableBeanFactory beans,
+        final Codecs codecs,
         final String beanName,
         final Class<?> type,
         final Method declared,
         final SynodListener annotation)
     {
         place = beanName + '.' + declared.getName();
-        if (declared.getParameterCount() != 1 || declared.getReturnType() != void.class)
-        {
-            throw new ConfigException(this + " must return void and have one parameter: the value, or a Message of it");
-        }
-        if (!beans.isSingleton(beanName))
-        {
-            throw new ConfigException(this + " must belong to a singleton bean: remove the bean's scope");
-        }
-        name = beans.resolveEmbeddedValue(annotation.name());
-        if (name == null || name.contains("${") || (name.isEmpty() && !annotation.name().isEmpty()))
-        {
-            throw new ConfigException(this + " has no value for its name " + annotation.name() + ": set the property");
-        }
-        from = annotation.from() == From.NOW ? Start.now() : Start.beginning();
+        source = new ListenerSource(beans, toString(), annotation);
+        source.require(declared.getParameterCount() == 1 && declared.getReturnType() == void.class,
+            "must return void and have one parameter: the value, or a Message or TopicRecord of it");
+        source.require(beans.isSingleton(beanName), "must belong to a singleton bean: remove the bean's scope");
+
         final ResolvableType parameter = ResolvableType.forMethodParameter(declared, 0, type);
-        takesMessage = parameter.toClass() == Message.class;
-        codec = codecOf(takesMessage ? parameter.getGeneric(0) : parameter, beans);
+        takesList = source.isTopic() && parameter.toClass() == List.class;
+        source.require(takesList || !source.hasMaxBatch(), "has a maxBatch, so its parameter must be a List");
+        final ResolvableType element = takesList ? parameter.getGeneric(0) : parameter;
+        takesRecord = element.toClass() == Message.class || element.toClass() == TopicRecord.class;
+        source.require(!takesRecord || source.isTopic() == (element.toClass() == TopicRecord.class),
+            "must take a TopicRecord if it reads a topic, and a Message if it reads a log");
+        final ResolvableType value = takesRecord ? element.getGeneric(0) : element;
+        source.require(value.resolve() != null && !value.toClass().isPrimitive(),
+            "must declare the class of its value, as in Order or Message<Order>");
+        codec = codecs.of(value, this);
+
         bean = beans.getBean(beanName);
         // The proxy's method, so that @Transactional and other advice apply.
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
     }
 
-    private Codec<?> codecOf(final ResolvableType value, final ConfigurableListableBeanFactory beans)
-    {
-        final Class<?> type = value.resolve();
-        if (type == null || type.isPrimitive())
-        {
-            throw new ConfigException(this + " must declare the class of its value, as in Order or Message<Order>");
-        }
-        final Codec<?> bean =
-            beans.<Codec<?>>getBeanProvider(ResolvableType.forClassWithGenerics(Codec.class, value)).getIfAvailable();
-        if (bean != null)
-        {
-            return bean;
-        }
-        if (type == String.class || type == byte[].class)
-        {
-            return type == String.class ? Codec.utf8() : Codec.bytes();
-        }
-        throw new ConfigException(this + " needs a codec: define a bean of type Codec<" + value + ">");
-    }
-
     /** Identifies the listener in health details and metrics. */
     String id()
     {
-        return name.isEmpty() ? place : name;
+        return source.id().isEmpty() ? place : source.id();
     }
 
-    void start(final OrderedLog log)
+    void start(final Cluster cluster)
     {
-        // Spring can stop and restart a context. A listener without a name then continues where it stopped.
-        final boolean continues = listener != null && (lastSequence > 0 || from.kind() == Start.Kind.NOW);
-        final Start start = continues ? Start.sequence(listener.nextSequence()) : from;
         try
         {
-            listener = name.isEmpty() ?
-                log.listen(start, codec, this::call) : log.listen(name, from, codec, this::call);
+            runs.add(source.isTopic() ? source.listenToTopic(cluster, codec, takesList, this::onRecords) :
+                source.listenToLog(cluster, codec, lastSequence > 0, this::onMessage));
         }
-        catch (final IllegalArgumentException ex)
+        catch (final IllegalArgumentException | SynodException ex)
         {
             throw new ConfigException(this + " cannot start: " + ex.getMessage());
         }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new SynodException(Reason.INTERRUPTED, this + " was interrupted while it started", ex);
+        }
     }
 
-    private void call(final Message<?> message)
+    private void onMessage(final Message<?> message)
     {
-        ReflectionUtils.invokeMethod(method, bean, new Object[] {takesMessage ? message : message.value()});
+        call(takesRecord ? message : message.value());
         lastSequence = message.sequence();
         handled.increment();
     }
 
-    /** Returns the exception that stopped the listener. */
-    Optional<Throwable> failure()
+    private void onRecords(final List<? extends TopicRecord<?>> records)
     {
-        final Listener current = listener;
-        // A future that is not done would keep the callback of every health check.
-        final boolean isStopped = current != null && current.completion().isDone();
-        final Throwable failure = isStopped ? current.completion().handle((done, ex) -> ex).join() : null;
-        return Optional.ofNullable(failure instanceof CompletionException ? failure.getCause() : failure);
+        final List<?> elements = takesRecord ? records : records.stream().map(TopicRecord::value).toList();
+        call(takesList ? elements : elements.get(0));
+        handled.add(records.size());
+    }
+
+    private void call(final Object argument)
+    {
+        RUNNING.set(place);
+        try
+        {
+            method.invoke(bean, argument);
+        }
+        catch (final InvocationTargetException ex)
+        {
+            throw ListenerMethod.<RuntimeException>unchanged(ex.getCause());
+        }
+        catch (final IllegalAccessException ex)
+        {
+            throw new LinkageError(this + " is not accessible", ex);
+        }
+        finally
+        {
+            RUNNING.set(null);
+        }
+    }
+
+    /** Also throws a checked exception as it is, so that the error policy and dead letters see the method's own. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private static <E extends Throwable> E unchanged(final Throwable thrown) throws E
+    {
+        throw (E)thrown;
+    }
+
+    private Optional<Run> current()
+    {
+        return runs.isEmpty() ? Optional.empty() : Optional.of(runs.get(runs.size() - 1));
+    }
+
+    /** Empty until the first start. */
+    Optional<ListenerStatus> status()
+    {
+        return current().map(run -> run.status().get());
     }
 
     void bindTo(final MeterRegistry registry)
     {
         FunctionCounter.builder("synod.listener.commands", handled, LongAdder::sum).tag("listener", id())
-            .description("Commands that the listener has handled.").register(registry);
-        Gauge.builder("synod.listener.sequence", () -> lastSequence).tag("listener", id())
-            .description("The last command that the listener has handled; 0 if none since startup.").register(registry);
-        Gauge.builder("synod.listener.failed", () -> failure().isPresent() ? 1 : 0).tag("listener", id())
-            .description("1 if the listener has stopped because of an exception.").register(registry);
+            .description("Commands or records that the listener has handled.").register(registry);
+        if (!source.isTopic())
+        {
+            Gauge.builder("synod.listener.sequence", () -> lastSequence).tag("listener", id())
+                .description("The last command that the listener has handled; 0 if none since startup.")
+                .register(registry);
+        }
+        Gauge.builder("synod.listener.failed", () -> status().map(ListenerStatus::isHealthy).orElse(true) ? 0 : 1)
+            .tag("listener", id()).description("1 if the listener or a partition has stopped because of a failure.")
+            .register(registry);
+        count(registry, "retries", ListenerStatus::retries, "Deliveries that repeated a failed one.");
+        count(registry, "skipped", ListenerStatus::skipped, "Failed records that the error policy has skipped.");
+        count(registry, "dead.letters", ListenerStatus::deadLetters, "Failed records that became dead letters.");
+        count(registry, "overtaken", ListenerStatus::overtaken, "Records that retention deleted before delivery.");
     }
 
-    /** Waits for a running call, and saves the position. */
-    @Override
-    public void close()
+    private void count(
+        final MeterRegistry registry, final String name, final ToLongFunction<ListenerStatus> count, final String text)
     {
-        if (listener != null)
+        FunctionCounter.builder("synod.listener." + name, runs,
+            all -> all.stream().map(run -> run.status().get()).mapToLong(count).sum())
+            .tag("listener", id()).description(text).register(registry);
+    }
+
+    /** Completes once running calls have returned, and the position is saved or the partitions are handed over. */
+    CompletableFuture<Void> stop()
+    {
+        final AutoCloseable listener = current().map(Run::listener).orElse(() -> {});
+        if (place.equals(RUNNING.get()))
         {
-            listener.close();
+            // The method is closing its own context, and another thread would wait for it to return.
+            Shutdown.close(id(), listener);
+            return CompletableFuture.completedFuture(null);
         }
+        return Shutdown.closeAsync(id(), listener);
     }
 
     @Override

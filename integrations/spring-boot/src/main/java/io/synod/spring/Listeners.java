@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.agrona.CloseHelper;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
@@ -19,12 +19,12 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
-import io.synod.node.FutureLog;
+import io.synod.ListenerStatus;
 import io.synod.protocol.ConfigException;
 
 /**
- * Finds the {@link SynodListener} methods of a context, and runs them. They start after all other beans have started,
- * and stop before any bean is destroyed.
+ * Finds the {@link SynodListener} methods of a context, and runs them. They start before the web server, and stop
+ * after it has finished its requests, but before any bean is destroyed.
  */
 final class Listeners implements SmartInitializingSingleton, SmartLifecycle, MeterBinder
 {
@@ -32,15 +32,18 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
         method -> AnnotatedElementUtils.findMergedAnnotation(method, SynodListener.class);
 
     private final ConfigurableListableBeanFactory beans;
-    private final ObjectProvider<FutureLog> log;
+    private final Cluster cluster;
+    private final Codecs codecs;
+    private final KeepAlive keepAlive = new KeepAlive("synod-listeners");
     /** Null until the first use, which may be the binding of metrics. */
     private volatile List<ListenerMethod> methods;
     private volatile boolean isRunning;
 
-    Listeners(final ConfigurableListableBeanFactory beans, final ObjectProvider<FutureLog> log)
+    Listeners(final ConfigurableListableBeanFactory beans, final Cluster cluster, final Codecs codecs)
     {
         this.beans = beans;
-        this.log = log;
+        this.cluster = cluster;
+        this.codecs = codecs;
     }
 
     /** Reports an invalid method before the context starts anything. */
@@ -68,8 +71,8 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
             if (type != null && !type.getName().startsWith("org.springframework."))
             {
                 final Map<Method, SynodListener> annotated = MethodIntrospector.selectMethods(type, ANNOTATION);
-                annotated.forEach(
-                    (method, annotation) -> found.add(new ListenerMethod(beans, bean, type, method, annotation)));
+                annotated.forEach((method, annotation) ->
+                    found.add(new ListenerMethod(beans, codecs, bean, type, method, annotation)));
             }
         }
         final Map<String, ListenerMethod> byId = new HashMap<>();
@@ -79,7 +82,7 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
             if (other != null)
             {
                 throw new ConfigException(other + " and " + method + " are both named '" + method.id() +
-                    "': give each listener a different name");
+                    "': give each listener a different name or group");
             }
         }
         return List.copyOf(found);
@@ -90,7 +93,8 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
     {
         try
         {
-            methods().forEach(method -> method.start(log.getObject()));
+            methods().forEach(method -> method.start(cluster));
+            keepAlive.holdIf(!methods().isEmpty());
             isRunning = true;
         }
         finally
@@ -106,8 +110,27 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
     @Override
     public void stop()
     {
+        stopAll().join();
+    }
+
+    /** Does not block, so that Spring's timeout applies to a method that never returns. */
+    @Override
+    public void stop(final Runnable callback)
+    {
+        stopAll().whenComplete((done, ex) -> callback.run());
+    }
+
+    private CompletableFuture<Void> stopAll()
+    {
         isRunning = false;
-        CloseHelper.closeAll(methods());
+        keepAlive.release();
+        return CompletableFuture.allOf(methods().stream().map(ListenerMethod::stop).toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public int getPhase()
+    {
+        return Shutdown.PHASE;
     }
 
     @Override
@@ -122,11 +145,11 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
         methods().forEach(method -> method.bindTo(registry));
     }
 
-    /** Returns the exception of each listener that has stopped because of one, by the listener's id. */
-    Map<String, String> failures()
+    /** Returns the status of each listener that has started, by its id. */
+    Map<String, ListenerStatus> statuses()
     {
-        final Map<String, String> failures = new HashMap<>();
-        methods().forEach(method -> method.failure().ifPresent(ex -> failures.put(method.id(), ex.toString())));
-        return failures;
+        final Map<String, ListenerStatus> statuses = new TreeMap<>();
+        methods().forEach(method -> method.status().ifPresent(status -> statuses.put(method.id(), status)));
+        return statuses;
     }
 }

@@ -7,6 +7,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -18,6 +19,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.util.StringUtils;
 
+import io.synod.MachineKind;
+import io.synod.NamedLogs;
 import io.synod.ReplicatedStateMachine;
 import io.synod.micrometer.SynodMetrics;
 import io.synod.node.ClientBuilder;
@@ -26,11 +29,13 @@ import io.synod.node.NodeBuilder;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
+import io.synod.topics.Topics;
 
 /**
  * Creates a {@link SynodNode} if {@code synod.member-id} is set, and otherwise a {@link SynodClient}, unless the
  * application defines one of them. Either can be injected as an {@link io.synod.OrderedLog}. A node hosts the
- * {@link ReplicatedStateMachine} bean if there is one.
+ * {@link ReplicatedStateMachine} bean if there is one, and all {@link MachineKind} beans. Further beans are
+ * {@link NamedLogs}, {@link Topics} and {@link SynodTemplate}.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(SynodProperties.class)
@@ -45,7 +50,10 @@ public final class SynodAutoConfiguration
     @Lazy(false)
     @ConditionalOnProperty("synod.member-id")
     @ConditionalOnMissingBean(FutureLog.class)
-    SynodNode synodNode(final SynodProperties properties, final ObjectProvider<ReplicatedStateMachine> machine)
+    SynodNode synodNode(
+        final SynodProperties properties,
+        final ObjectProvider<ReplicatedStateMachine> machine,
+        final ObjectProvider<MachineKind> kinds)
     {
         if (properties.memberId() == null || !StringUtils.hasText(properties.dataDirectory()))
         {
@@ -55,6 +63,7 @@ public final class SynodAutoConfiguration
             SynodNode.builder(properties.memberId(), members(properties), Path.of(properties.dataDirectory()));
         properties.namedOptions().forEach(builder::option);
         machine.ifAvailable(builder::stateMachine);
+        kinds.forEach(builder::machineKind);
         return builder.start();
     }
 
@@ -80,10 +89,58 @@ public final class SynodAutoConfiguration
         return new SynodMetrics(node);
     }
 
-    @Bean
-    Listeners synodListeners(final ConfigurableListableBeanFactory beans, final ObjectProvider<FutureLog> log)
+    @Bean(Cluster.BEAN)
+    @Lazy(false)
+    Cluster cluster(final ConfigurableListableBeanFactory beans)
     {
-        return new Listeners(beans, log);
+        return new Cluster(beans);
+    }
+
+    @Bean
+    Codecs synodStarterCodecs(final ConfigurableListableBeanFactory beans)
+    {
+        return new Codecs(beans);
+    }
+
+    /** Lazy, so that an application with several clients needs a primary one only if it uses this bean. */
+    @Bean(destroyMethod = "")
+    @Lazy
+    @ConditionalOnMissingBean
+    NamedLogs synodNamedLogs(final Cluster cluster)
+    {
+        return cluster.logs();
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    Topics synodTopics(final Cluster cluster)
+    {
+        return Topics.on(cluster.logs());
+    }
+
+    @Bean
+    SynodTemplate synodTemplate(final Cluster cluster, final Codecs codecs)
+    {
+        return new SynodTemplate(cluster, codecs);
+    }
+
+    @Bean
+    Listeners synodListeners(final ConfigurableListableBeanFactory beans, final Cluster cluster, final Codecs codecs)
+    {
+        return new Listeners(beans, cluster, codecs);
+    }
+
+    @Bean
+    Sinks synodStarterSinks(final ConfigurableListableBeanFactory beans)
+    {
+        return new Sinks(beans);
+    }
+
+    @Bean
+    HealthCheck synodStarterHealthCheck(final Cluster cluster, final Listeners listeners, final Sinks sinks)
+    {
+        return new HealthCheck(cluster, listeners, sinks);
     }
 
     private static String members(final SynodProperties properties)
@@ -109,9 +166,22 @@ public final class SynodAutoConfiguration
         @Bean
         @ConditionalOnEnabledHealthIndicator("synod")
         @ConditionalOnMissingBean(name = "synodHealthIndicator")
-        HealthIndicator synodHealthIndicator(final ObjectProvider<FutureLog> logs, final Listeners listeners)
+        HealthIndicator synodHealthIndicator(final HealthCheck check)
         {
-            return new SynodHealthIndicator(logs.getIfUnique(), listeners);
+            return new SynodHealthIndicator(check);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = Boot3HealthIndicator.INTERFACE)
+    static final class Boot3HealthConfiguration
+    {
+        @Bean
+        @ConditionalOnExpression("${management.health.synod.enabled:${management.health.defaults.enabled:true}}")
+        @ConditionalOnMissingBean(name = "synodHealthIndicator")
+        Boot3HealthIndicator synodHealthIndicator(final HealthCheck check) throws ClassNotFoundException
+        {
+            return new Boot3HealthIndicator(check);
         }
     }
 }

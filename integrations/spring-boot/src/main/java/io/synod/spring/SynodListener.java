@@ -8,17 +8,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Calls a method of a singleton bean for every command, in log order, while the application context is running:
+ * Calls a method of a singleton bean for every record of a topic, or every command of a log, while the application
+ * context is running:
  * <pre>{@code
- * @SynodListener(name = "billing")
+ * @SynodListener(topic = "orders", group = "billing")
  * void onOrder(Order order) { ... }
  * }</pre>
- * The method returns {@code void} and has one parameter: the value {@code T}, or a {@link io.synod.Message} of it,
- * which adds the sequence and the time. The bean of type {@code Codec<T>} decodes the commands. {@code String} and
- * {@code byte[]} need no such bean.
+ * The method returns {@code void} and has one parameter. For a log, that is the value {@code T} or a
+ * {@link io.synod.Message} of it. For a topic, it is {@code T}, a {@link io.synod.topics.TopicRecord} of it, or a
+ * {@code List} of either, which receives batches. {@link SynodTemplate#codec} describes how values are decoded.
  * <p>
- * Each method has a dedicated thread. If the method or the codec throws, the listener stops at that command, logs the
- * exception, and the health indicator reports {@code DOWN}. No command is skipped.
+ * Each method has dedicated threads, which keep the JVM alive. If the method or the codec throws, the
+ * {@link #errorPolicy} applies. {@code ${...}} placeholders are resolved in all text attributes.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -26,8 +27,59 @@ import java.lang.annotation.Target;
 public @interface SynodListener
 {
     /**
-     * The name under which the cluster saves the listener's position, so that it resumes there after a restart. Each
-     * running instance of an application needs a different name; {@code ${...}} placeholders are resolved.
+     * The topic to read. It needs a {@link #group} or {@link #options}.
+     *
+     * @return the topic's name, or an empty string to read a log.
+     */
+    String topic() default "";
+
+    /**
+     * The consumer group. Its listeners in all instances of the application share the partitions of the topic.
+     *
+     * @return the group's name.
+     */
+    String group() default "";
+
+    /**
+     * The number of threads for a topic. Each partition is handled by one thread at a time.
+     *
+     * @return a number from 1 to 64, or an empty string for 1.
+     */
+    String concurrency() default "";
+
+    /**
+     * The most records in one call of a method that takes a {@code List}.
+     *
+     * @return a positive number, or an empty string for 500.
+     */
+    String maxBatch() default "";
+
+    /**
+     * The {@link io.synod.topics.ConsumerOptions} bean of a topic listener, instead of a {@link #group}. The other
+     * attributes override its values if they are set.
+     *
+     * @return the bean's name.
+     */
+    String options() default "";
+
+    /**
+     * The {@link io.synod.ErrorPolicy} bean. Without one, the listener stops at the first record that fails, and the
+     * health indicator reports {@code DOWN}.
+     *
+     * @return the bean's name.
+     */
+    String errorPolicy() default "";
+
+    /**
+     * The named log to read.
+     *
+     * @return the log's name, or an empty string for the main log.
+     */
+    String log() default "";
+
+    /**
+     * The name under which a log saves the listener's position, so that it resumes there after a restart. Each running
+     * instance of an application needs a different name.
      *
      * @return the name, or an empty string for a listener that saves no position.
      */

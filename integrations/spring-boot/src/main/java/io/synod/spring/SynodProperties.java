@@ -6,6 +6,8 @@ import java.util.Map;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
+import io.synod.node.Options;
+
 /**
  * The {@code synod.*} properties. An unknown one fails the startup.
  *
@@ -14,7 +16,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param dataDirectory Where this member stores its data. Required for a member.
  * @param clusterName   Separates clusters on one network. Must be the same on all members and clients.
  * @param keys          Path of a key file from "synod keys". Encrypts and authenticates all traffic.
- * @param options       Any other member or client option, with the name and the syntax of an options file.
+ * @param options       Any other member or client option, as in an options file. Case, dots and dashes do not matter.
  */
 @ConfigurationProperties(prefix = "synod", ignoreUnknownFields = false)
 public record SynodProperties(
@@ -29,7 +31,12 @@ public record SynodProperties(
     /** Returns the options that the builders take by name. */
     Map<String, String> namedOptions()
     {
-        final Map<String, String> all = new LinkedHashMap<>(options == null ? Map.of() : options);
+        final Map<String, String> all = new LinkedHashMap<>();
+        if (options != null)
+        {
+            // Spring lists the entries of the property source with the highest precedence first.
+            options.forEach((spelling, value) -> all.putIfAbsent(Options.name(spelling), value));
+        }
         if (clusterName != null)
         {
             all.put("clusterName", clusterName);

@@ -4,13 +4,22 @@ package io.synod.spring;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.registry.HealthContributorRegistry;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import io.synod.testkit.LoopbackPorts;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Starts Boot applications for a cluster of one member. */
 final class Applications
@@ -41,10 +50,27 @@ final class Applications
     static ConfigurableApplicationContext run(final Class<?> beans, final String... arguments)
     {
         return new SpringApplicationBuilder(Boot.class, beans).bannerMode(Banner.Mode.OFF).registerShutdownHook(false)
-            .properties("logging.level.root=warn").run(arguments);
+            .properties("logging.level.root=warn", "spring.autoconfigure.exclude=" +
+                DataSourceAutoConfiguration.class.getName()).run(arguments);
     }
 
-    private static String[] with(final String[] arguments, final String... more)
+    static Health health(final ApplicationContext context)
+    {
+        return ((HealthIndicator)context.getBean(HealthContributorRegistry.class).getContributor("synod")).health();
+    }
+
+    @SuppressWarnings("ThreadPriorityCheck")
+    static void await(final Callable<Boolean> condition) throws Exception
+    {
+        final long startNs = System.nanoTime();
+        while (!condition.call())
+        {
+            assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(60), "timed out");
+            Thread.yield();
+        }
+    }
+
+    static String[] with(final String[] arguments, final String... more)
     {
         final List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of(more));

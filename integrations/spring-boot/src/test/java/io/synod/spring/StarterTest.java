@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -18,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
-import org.springframework.boot.health.registry.HealthContributorRegistry;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +31,8 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.spring.SynodListener.From;
 
+import static io.synod.spring.Applications.await;
+import static io.synod.spring.Applications.health;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -170,11 +169,6 @@ class StarterTest
         }
     }
 
-    private static Health health(final ApplicationContext context)
-    {
-        return ((HealthIndicator)context.getBean(HealthContributorRegistry.class).getContributor("synod")).health();
-    }
-
     private static double gauge(final ApplicationContext context, final String name)
     {
         return context.getBean(MeterRegistry.class).get(name).tag("listener", "billing").gauge().value();
@@ -185,17 +179,6 @@ class StarterTest
     {
         await(() -> member.getBean(SynodNode.class).admin().subscriptions(Duration.ofSeconds(1)).orElse(List.of())
             .stream().anyMatch(position -> position.name().equals(name) && position.nextSequence() == next));
-    }
-
-    @SuppressWarnings("ThreadPriorityCheck")
-    private static void await(final Callable<Boolean> condition) throws Exception
-    {
-        final long startNs = System.nanoTime();
-        while (!condition.call())
-        {
-            assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS), "timed out");
-            Thread.yield();
-        }
     }
 
     @Test

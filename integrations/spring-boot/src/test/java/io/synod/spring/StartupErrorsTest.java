@@ -93,6 +93,38 @@ class StartupErrorsTest
         }
     }
 
+    static final class Attributes
+    {
+        @SynodListener(topic = "orders", group = "billing", concurrency = "${threads:1}", errorPolicy = "errors")
+        void on(final String text)
+        {
+        }
+    }
+
+    static final class NoGroup
+    {
+        @SynodListener(topic = "orders")
+        void on(final String text)
+        {
+        }
+    }
+
+    static final class GroupOfALog
+    {
+        @SynodListener(log = "orders", group = "billing")
+        void on(final String text)
+        {
+        }
+    }
+
+    static final class MessageOfATopic
+    {
+        @SynodListener(topic = "orders", group = "billing")
+        void on(final Message<String> message)
+        {
+        }
+    }
+
     private static Throwable failureOf(final Class<?> beans, final String arguments)
     {
         final SpringApplicationBuilder application = new SpringApplicationBuilder(Starter.class, beans)
@@ -113,6 +145,11 @@ class StartupErrorsTest
             arguments(Returns.class, "", "Returns.on must return void"),
             arguments(NoCodec.class, "", "NoCodec.on needs a codec: define a bean of type Codec<java.nio.file.Path>"),
             arguments(NoType.class, "", "NoType.on must declare the class of its value"),
+            arguments(NoGroup.class, "", "NoGroup.on needs either a group"),
+            arguments(GroupOfALog.class, "", "GroupOfALog.on needs a topic for its group"),
+            arguments(MessageOfATopic.class, "", "must take a TopicRecord if it reads a topic"),
+            arguments(Attributes.class, "--threads=many", "needs a positive number for concurrency"),
+            arguments(Attributes.class, "", "needs a bean named 'errors' of type ErrorPolicy"),
             arguments(Prototype.class, "", "Prototype.on must belong to a singleton bean"),
             arguments(Named.class, "--second=first", "are both named 'first'"),
             arguments(Named.class, "--second=", "Named.second has no value for its name ${second}"),

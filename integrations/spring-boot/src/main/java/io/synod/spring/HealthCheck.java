@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.spring;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import io.synod.ListenerStatus;
+import io.synod.node.FutureLog;
+import io.synod.node.SynodClient;
+import io.synod.node.SynodNode;
+
+/**
+ * Fails while there is no leader, after a fault of the node, and after a listener, a partition or a sink has stopped.
+ * It uses none of Boot's health types, which differ between its versions.
+ */
+final class HealthCheck
+{
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(2);
+
+    private final Cluster cluster;
+    private final Listeners listeners;
+    private final Sinks sinks;
+
+    /** The result of one check. */
+    static final class Report
+    {
+        final Map<String, Object> details = new LinkedHashMap<>();
+        String status = "UP";
+
+        Report down()
+        {
+            status = "DOWN";
+            return this;
+        }
+
+        Report withDetail(final String name, final Object value)
+        {
+            details.put(name, value);
+            return this;
+        }
+    }
+
+    HealthCheck(final Cluster cluster, final Listeners listeners, final Sinks sinks)
+    {
+        this.cluster = cluster;
+        this.listeners = listeners;
+        this.sinks = sinks;
+    }
+
+    Report run()
+    {
+        final Report health = new Report();
+        checkListeners(health);
+        checkSinks(health);
+        final FutureLog log = cluster.mainLogOrNull();
+        if (log instanceof SynodNode node)
+        {
+            check(node, health);
+        }
+        else if (log instanceof SynodClient client)
+        {
+            check(client, health);
+        }
+        return health;
+    }
+
+    private void checkListeners(final Report health)
+    {
+        final Map<String, String> failed = new TreeMap<>();
+        final Map<String, String> retrying = new TreeMap<>();
+        listeners.statuses().forEach((id, status) ->
+        {
+            if (!status.isHealthy() || status.state() == ListenerStatus.State.RETRYING)
+            {
+                (status.isHealthy() ? retrying : failed).put(id, causeOf(status));
+            }
+        });
+        if (!failed.isEmpty())
+        {
+            health.down().withDetail("failedListeners", failed);
+        }
+        if (!retrying.isEmpty())
+        {
+            health.withDetail("retryingListeners", retrying);
+        }
+    }
+
+    private static String causeOf(final ListenerStatus status)
+    {
+        return status.cause().map(Throwable::toString).orElseGet(() -> status.failures().stream()
+            .map(each -> "partition " + each.partition() + ", sequence " + each.sequence() + ": " + each.cause())
+            .collect(Collectors.joining("; ")));
+    }
+
+    private void checkSinks(final Report health)
+    {
+        final Map<String, String> states = sinks.states();
+        if (!states.isEmpty())
+        {
+            health.withDetail("sinks", states);
+        }
+        if (states.values().stream().anyMatch(state -> state.startsWith(Sinks.FAILED)))
+        {
+            health.down();
+        }
+    }
+
+    private static void check(final SynodNode node, final Report health)
+    {
+        final int leader = node.leaderMemberId();
+        health.withDetail("memberId", node.config().memberId()).withDetail("decidedSequence", node.decidedSequence());
+        if (node.fault() != null)
+        {
+            health.down().withDetail("problem", "the node has stopped because of a fault: " + node.fault());
+        }
+        else if (leader < 0)
+        {
+            health.down().withDetail("problem", "no leader is known");
+        }
+        else
+        {
+            health.withDetail("leaderId", leader);
+        }
+    }
+
+    /** A status request needs no session, and works with any credentials. */
+    private static void check(final SynodClient client, final Report health)
+    {
+        try
+        {
+            client.admin().leader(LEADER_TIMEOUT).ifPresentOrElse(
+                leader -> health.withDetail("decidedSequence", leader.decidedSequence),
+                () -> health.down().withDetail("problem", "no leader responds"));
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            health.down().withDetail("problem", "the check was interrupted");
+        }
+    }
+}

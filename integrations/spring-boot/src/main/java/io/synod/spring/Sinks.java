@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.spring;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+
+import io.synod.jdbc.JdbcSink;
+
+/**
+ * Watches the {@link JdbcSink} beans, and closes them before the data source and the client. A sink cannot be
+ * restarted, so it keeps running in a context that is only stopped or paused.
+ */
+final class Sinks
+    implements SmartLifecycle, ApplicationContextAware, ApplicationListener<ContextClosedEvent>, MeterBinder
+{
+    static final String FAILED = "failed: ";
+
+    private final ConfigurableListableBeanFactory beans;
+    private final KeepAlive keepAlive = new KeepAlive("synod-sinks");
+    private volatile ApplicationContext context;
+    private volatile Map<String, JdbcSink> sinks = Map.of();
+    private volatile boolean isRunning;
+    private volatile boolean isClosing;
+
+    Sinks(final ConfigurableListableBeanFactory beans)
+    {
+        this.beans = beans;
+    }
+
+    @Override
+    public void setApplicationContext(final ApplicationContext own)
+    {
+        context = own;
+    }
+
+    /** The events of child contexts arrive here too. */
+    @Override
+    public void onApplicationEvent(final ContextClosedEvent event)
+    {
+        if (event.getApplicationContext().equals(context))
+        {
+            isClosing = true;
+        }
+    }
+
+    @Override
+    public boolean supportsAsyncExecution()
+    {
+        return false;
+    }
+
+    @Override
+    public void start()
+    {
+        // This also starts the sinks of an application with lazy initialization.
+        sinks = beans.getBeansOfType(JdbcSink.class, false, true);
+        keepAlive.holdIf(!sinks.isEmpty());
+        isRunning = true;
+    }
+
+    @Override
+    public void stop()
+    {
+        stopAll().join();
+    }
+
+    @Override
+    public void stop(final Runnable callback)
+    {
+        stopAll().whenComplete((done, ex) -> callback.run());
+    }
+
+    private CompletableFuture<Void> stopAll()
+    {
+        isRunning = false;
+        keepAlive.release();
+        return CompletableFuture.allOf(sinks.entrySet().stream().filter(sink -> isClosing)
+            .map(sink -> Shutdown.closeAsync(sink.getKey(), sink.getValue())).toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public boolean isRunning()
+    {
+        return isRunning;
+    }
+
+    @Override
+    public int getPhase()
+    {
+        return Shutdown.PHASE;
+    }
+
+    /** Describes each sink, by the name of its bean. */
+    Map<String, String> states()
+    {
+        final Map<String, String> states = new TreeMap<>();
+        sinks.forEach((name, sink) -> states.put(name, stateOf(sink)));
+        return states;
+    }
+
+    private static String stateOf(final JdbcSink sink)
+    {
+        // A future that is not done would keep the callback of every health check.
+        if (!sink.completion().isDone())
+        {
+            return sink.obstacle().map(ex -> "retrying: " + ex).orElse("running");
+        }
+        return Optional.ofNullable(sink.completion().handle((done, ex) -> ex).join())
+            .map(ex -> FAILED + (ex instanceof CompletionException ? ex.getCause() : ex)).orElse("closed");
+    }
+
+    @Override
+    public void bindTo(final MeterRegistry registry)
+    {
+        for (final String name : beans.getBeanNamesForType(JdbcSink.class, false, false))
+        {
+            Gauge.builder("synod.sink.failed", () -> states().getOrDefault(name, "").startsWith(FAILED) ? 1 : 0)
+                .tag("sink", name).description("1 if the sink has stopped because of a failure.").register(registry);
+        }
+    }
+}

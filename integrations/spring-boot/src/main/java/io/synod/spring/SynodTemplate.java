@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.spring;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.springframework.core.ResolvableType;
+
+import io.synod.Codec;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.topics.ProducerRecord;
+import io.synod.topics.RecordId;
+import io.synod.topics.Topic;
+
+/**
+ * Sends values to topics, and opens topics and named logs. The starter provides it as a bean:
+ * <pre>{@code
+ * synod.send("orders", order.customer(), order).get(10, TimeUnit.SECONDS);
+ * }</pre>
+ * {@link #topic}, {@link #log} and the first {@code send} to a topic wait for the cluster for up to 30 seconds, and
+ * throw {@link SynodException} if that fails. While Spring creates the beans, they first create a {@link NewTopic} or
+ * {@link NewLog} of that name, and throw {@link io.synod.protocol.ConfigException} instead. Any thread may call the
+ * methods.
+ */
+public final class SynodTemplate
+{
+    private final Cluster cluster;
+    private final Codecs codecs;
+    private final Map<String, Topic> topics = new ConcurrentHashMap<>();
+
+    SynodTemplate(final Cluster cluster, final Codecs codecs)
+    {
+        this.cluster = cluster;
+        this.codecs = codecs;
+    }
+
+    /**
+     * Sends a record without headers, like {@link #send(String, ProducerRecord)}.
+     *
+     * @param topic the topic's name.
+     * @param key   selects the partition; null for none.
+     * @param value may be null.
+     */
+    public CompletableFuture<RecordId> send(final String topic, final String key, final Object value)
+    {
+        return send(topic, ProducerRecord.of(key, value));
+    }
+
+    /**
+     * Sends a record, with the {@linkplain #codec codec} of its value's class, or the {@link Codec} bean of a
+     * supertype. Order and failures are as for {@link io.synod.topics.Producer}. If the topic was dropped or the
+     * cluster restored, the records in flight fail, and the next call opens the topic again.
+     *
+     * @param topic the topic's name.
+     * @param <T>   the type of the value.
+     * @return a future that completes when the record is committed. It has no timeout.
+     * @throws SynodException if the topic cannot be opened, or this thread is interrupted.
+     */
+    public <T> CompletableFuture<RecordId> send(final String topic, final ProducerRecord<T> record)
+    {
+        final Codec<T> codec = Codec.of(this::encode, bytes -> null);
+        final Topic open = cached(topic);
+        try
+        {
+            return open.producer(codec).send(record).whenComplete((id, ex) -> forgetIfEnded(open, ex));
+        }
+        catch (final SynodException ex)
+        {
+            forgetIfEnded(open, ex);
+            throw ex;
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new SynodException(Reason.INTERRUPTED, "interrupted before the record was sent to " + topic, ex);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // The codec is chosen by the value's class.
+    private byte[] encode(final Object value) throws Exception
+    {
+        return ((Codec<Object>)codecs.ofValue(value.getClass())).encode(value);
+    }
+
+    private Topic cached(final String name)
+    {
+        final Topic known = topics.get(Objects.requireNonNull(name, "topic must not be null"));
+        if (known != null)
+        {
+            return known;
+        }
+        final Topic opened = cluster.topic(name);
+        return Objects.requireNonNullElse(topics.putIfAbsent(name, opened), opened);
+    }
+
+    private void forgetIfEnded(final Topic topic, final Throwable thrown)
+    {
+        if (thrown != null && SynodException.failureOf(thrown)
+            .filter(each -> each.reason() == Reason.NO_SUCH_LOG || each.reason() == Reason.CLUSTER_REPLACED)
+            .isPresent())
+        {
+            topics.remove(topic.name(), topic);
+        }
+    }
+
+    /** Opens a topic, for example as the source of a sink or the target of dead letters. */
+    public Topic topic(final String name)
+    {
+        return cluster.topic(name);
+    }
+
+    /** Opens a named log. */
+    public OrderedLog log(final String name)
+    {
+        return cluster.log(name);
+    }
+
+    /**
+     * Returns the codec that a listener of this type uses: the bean of type {@code Codec<T>}, UTF-8 for {@code String},
+     * the bytes themselves for {@code byte[]}, and otherwise JSON with the application's Jackson mapper.
+     *
+     * @param <T> the type of the values.
+     * @throws io.synod.protocol.ConfigException if there is none.
+     */
+    @SuppressWarnings("unchecked") // The codec is chosen by this class.
+    public <T> Codec<T> codec(final Class<T> type)
+    {
+        return (Codec<T>)codecs.of(ResolvableType.forClass(type), "SynodTemplate");
+    }
+}
