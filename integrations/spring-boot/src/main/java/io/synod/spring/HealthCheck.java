@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import io.synod.ListenerStatus;
 import io.synod.node.FutureLog;
@@ -71,13 +70,13 @@ final class HealthCheck
     {
         final Map<String, String> failed = new TreeMap<>();
         final Map<String, String> retrying = new TreeMap<>();
-        listeners.statuses().forEach((id, status) ->
+        listeners.methods().forEach(method -> method.status().ifPresent(status ->
         {
             if (!status.isHealthy() || status.state() == ListenerStatus.State.RETRYING)
             {
-                (status.isHealthy() ? retrying : failed).put(id, causeOf(status));
+                (status.isHealthy() ? retrying : failed).put(method.id(), method.causeOf(status));
             }
-        });
+        }));
         if (!failed.isEmpty())
         {
             health.down().withDetail("failedListeners", failed);
@@ -86,13 +85,6 @@ final class HealthCheck
         {
             health.withDetail("retryingListeners", retrying);
         }
-    }
-
-    private static String causeOf(final ListenerStatus status)
-    {
-        return status.cause().map(Throwable::toString).orElseGet(() -> status.failures().stream()
-            .map(each -> "partition " + each.partition() + ", sequence " + each.sequence() + ": " + each.cause())
-            .collect(Collectors.joining("; ")));
     }
 
     private void checkSinks(final Report health)

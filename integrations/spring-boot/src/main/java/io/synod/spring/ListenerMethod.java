@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -155,6 +156,15 @@ final class ListenerMethod
     Optional<ListenerStatus> status()
     {
         return current().map(run -> run.status().get());
+    }
+
+    /** Describes why the listener has stopped or is retrying. A log has no partitions to name. */
+    String causeOf(final ListenerStatus status)
+    {
+        return status.cause().map(Throwable::toString).orElseGet(() -> status.failures().stream()
+            .map(each -> !source.isTopic() ? each.cause() :
+                "partition " + each.partition() + ", sequence " + each.sequence() + ": " + each.cause())
+            .collect(Collectors.joining("; ")));
     }
 
     void bindTo(final MeterRegistry registry)

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
@@ -19,14 +19,13 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.MethodIntrospector.MetadataLookup;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
-import io.synod.ListenerStatus;
 import io.synod.protocol.ConfigException;
 
 /**
  * Finds the {@link SynodListener} methods of a context, and runs them. They start before the web server, and stop
  * after it has finished its requests, but before any bean is destroyed.
  */
-final class Listeners implements SmartInitializingSingleton, SmartLifecycle, MeterBinder
+final class Listeners implements SmartInitializingSingleton, SmartLifecycle, DisposableBean, MeterBinder
 {
     private static final MetadataLookup<SynodListener> ANNOTATION =
         method -> AnnotatedElementUtils.findMergedAnnotation(method, SynodListener.class);
@@ -34,16 +33,20 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
     private final ConfigurableListableBeanFactory beans;
     private final Cluster cluster;
     private final Codecs codecs;
+    private final LogCloser closer;
     private final KeepAlive keepAlive = new KeepAlive("synod-listeners");
     /** Null until the first use, which may be the binding of metrics. */
     private volatile List<ListenerMethod> methods;
     private volatile boolean isRunning;
+    private volatile CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
 
-    Listeners(final ConfigurableListableBeanFactory beans, final Cluster cluster, final Codecs codecs)
+    Listeners(
+        final ConfigurableListableBeanFactory beans, final Cluster cluster, final Codecs codecs, final LogCloser closer)
     {
         this.beans = beans;
         this.cluster = cluster;
         this.codecs = codecs;
+        this.closer = closer;
     }
 
     /** Reports an invalid method before the context starts anything. */
@@ -53,7 +56,7 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
         methods();
     }
 
-    private List<ListenerMethod> methods()
+    List<ListenerMethod> methods()
     {
         if (methods == null)
         {
@@ -124,7 +127,18 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
     {
         isRunning = false;
         keepAlive.release();
-        return CompletableFuture.allOf(methods().stream().map(ListenerMethod::stop).toArray(CompletableFuture[]::new));
+        stopped =
+            CompletableFuture.allOf(methods().stream().map(ListenerMethod::stop).toArray(CompletableFuture[]::new));
+        return stopped;
+    }
+
+    @Override
+    public void destroy()
+    {
+        if (!stopped.isDone())
+        {
+            closer.onStuckListener();
+        }
     }
 
     @Override
@@ -143,13 +157,5 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Met
     public void bindTo(final MeterRegistry registry)
     {
         methods().forEach(method -> method.bindTo(registry));
-    }
-
-    /** Returns the status of each listener that has started, by its id. */
-    Map<String, ListenerStatus> statuses()
-    {
-        final Map<String, ListenerStatus> statuses = new TreeMap<>();
-        methods().forEach(method -> method.status().ifPresent(status -> statuses.put(method.id(), status)));
-        return statuses;
     }
 }

@@ -45,15 +45,22 @@ public final class SynodAutoConfiguration
     {
     }
 
-    /** Never lazy, because the other members depend on this one. */
     @Bean
+    LogCloser synodStarterCloser()
+    {
+        return new LogCloser();
+    }
+
+    /** Never lazy, because the other members depend on this one. */
+    @Bean(destroyMethod = "")
     @Lazy(false)
     @ConditionalOnProperty("synod.member-id")
     @ConditionalOnMissingBean(FutureLog.class)
     SynodNode synodNode(
         final SynodProperties properties,
         final ObjectProvider<ReplicatedStateMachine> machine,
-        final ObjectProvider<MachineKind> kinds)
+        final ObjectProvider<MachineKind> kinds,
+        final LogCloser closer)
     {
         if (properties.memberId() == null || !StringUtils.hasText(properties.dataDirectory()))
         {
@@ -64,13 +71,13 @@ public final class SynodAutoConfiguration
         properties.namedOptions().forEach(builder::option);
         machine.ifAvailable(builder::stateMachine);
         kinds.forEach(builder::machineKind);
-        return builder.start();
+        return closer.closeLater(builder.start());
     }
 
     /** Must follow {@link #synodNode}, because Spring evaluates the conditions in this order. */
-    @Bean
+    @Bean(destroyMethod = "")
     @ConditionalOnMissingBean(FutureLog.class)
-    SynodClient synodClient(final SynodProperties properties)
+    SynodClient synodClient(final SynodProperties properties, final LogCloser closer)
     {
         if (StringUtils.hasText(properties.dataDirectory()))
         {
@@ -78,7 +85,7 @@ public final class SynodAutoConfiguration
         }
         final ClientBuilder builder = SynodClient.builder(members(properties));
         properties.namedOptions().forEach(builder::option);
-        return builder.connect();
+        return closer.closeLater(builder.connect());
     }
 
     @Bean
@@ -119,16 +126,19 @@ public final class SynodAutoConfiguration
         return Topics.on(cluster.logs());
     }
 
+    /** An application may have an unrelated bean of this name. */
     @Bean
+    @ConditionalOnMissingBean(name = "synodTemplate")
     SynodTemplate synodTemplate(final Cluster cluster, final Codecs codecs)
     {
         return new SynodTemplate(cluster, codecs);
     }
 
     @Bean
-    Listeners synodListeners(final ConfigurableListableBeanFactory beans, final Cluster cluster, final Codecs codecs)
+    Listeners synodListeners(
+        final ConfigurableListableBeanFactory beans, final Cluster cluster, final Codecs codecs, final LogCloser closer)
     {
-        return new Listeners(beans, cluster, codecs);
+        return new Listeners(beans, cluster, codecs, closer);
     }
 
     @Bean
