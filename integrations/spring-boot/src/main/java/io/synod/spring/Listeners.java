@@ -118,6 +118,7 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Dis
 
     /** Does not block, so that Spring's timeout applies to a method that never returns. */
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback is the only result.
     public void stop(final Runnable callback)
     {
         stopAll().whenComplete((done, ex) -> callback.run());

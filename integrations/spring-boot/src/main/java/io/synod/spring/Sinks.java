@@ -78,6 +78,7 @@ final class Sinks
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback is the only result.
     public void stop(final Runnable callback)
     {
         stopAll().whenComplete((done, ex) -> callback.run());

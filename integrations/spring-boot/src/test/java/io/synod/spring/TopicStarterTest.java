@@ -60,6 +60,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** Real Boot applications with topics, named logs and sinks. */
 @Tag("slow")
 @Tag("once")
+@SuppressWarnings("FutureReturnValueIgnored") // The tests wait for the delivery instead.
 class TopicStarterTest
 {
     private static LocalCluster cluster;
