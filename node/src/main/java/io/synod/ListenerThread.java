@@ -343,7 +343,11 @@ final class ListenerThread implements Listener
     public ListenerStatus status()
     {
         final boolean hasEnded = stopped.isDone();
-        return reports.status(hasEnded, hasEnded ? stopped.join() : null, attempts.failure().stream().toList());
+        final Optional<ListenerStatus.Failure> failure = attempts.failure();
+        // A log has no partitions, so the listener has failed even while its thread still saves the position.
+        final Throwable stopping =
+            failure.filter(ListenerStatus.Failure::isStopped).map(each -> attempts.stopCause()).orElse(null);
+        return reports.status(hasEnded, hasEnded ? stopped.join() : stopping, failure.stream().toList());
     }
 
     @Override
