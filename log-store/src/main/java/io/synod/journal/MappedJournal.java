@@ -9,6 +9,7 @@ import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
 import io.synod.port.RecordHandler;
+import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
@@ -247,6 +248,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         if (entry.kind() == EntryKind.RESTORED)
         {
             directory.mark().onRestored();
+        }
+        else if (BatchDescriptor.opensProducer(entry))
+        {
+            directory.mark().onProducer();
         }
     }
 

@@ -21,15 +21,17 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * The format is 2 if old segments were removed, or if a snapshot of a peer was installed: earlier versions of Synod
  * cannot read such a journal. Then the position of the first segment comes before crc. It is 3, with the same fields,
- * if the journal has the entry that follows a backup.
+ * if the journal has the entry that follows a backup, and 4 if it has had a producer.
  * <p>
  * The durable position is stored after each force of the journal, but the mark itself is forced only at the start and
  * at the end of a life. After a crash it may be too low, but never too high.
+ * <p>
+ * The syncer's methods are synchronized only because of {@link #onProducer}, so the lock is almost never contended.
  */
 final class Mark implements AutoCloseable
 {
     static final String NAME = "mark";
-    static final int FORMAT_VERSION = 3;
+    static final int FORMAT_VERSION = 4;
 
     private static final String NEW_NAME = "mark.tmp";
     private static final int COPY_LENGTH = 512;
@@ -37,6 +39,7 @@ final class Mark implements AutoCloseable
     /** The format of journals that were never truncated: earlier versions of Synod can read them. */
     private static final int WHOLE_FORMAT = 1;
     private static final int CUT_FORMAT = 2;
+    private static final int RESTORED_FORMAT = 3;
     private static final int CHECKSUM_OFFSET = 48;
     private static final int FIRST_POSITION_OFFSET = 48;
     private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
@@ -59,6 +62,7 @@ final class Mark implements AutoCloseable
     private volatile boolean isWhole = true;
     /** Set by the writer's thread. */
     private volatile boolean isRestored;
+    private boolean hasProducers;
     private long durablePosition;
     private long bootId;
     private int state;
@@ -172,7 +176,7 @@ final class Mark implements AutoCloseable
      * Notes that everything not known to be durable is going to be forced, because a life begins or ends. The note is
      * not forced itself: only a start without a restart of the machine needs it.
      */
-    void forcing()
+    synchronized void forcing()
     {
         state = FORCING;
         store();
@@ -203,10 +207,23 @@ final class Mark implements AutoCloseable
     }
 
     /**
+     * An entry with a producer is going to be appended. Releases before 0.2.0 would take it for an ordinary session and
+     * lose the producer, so the new format must reach the disk first. This blocks the writer's thread once per journal.
+     */
+    synchronized void onProducer()
+    {
+        if (!hasProducers)
+        {
+            hasProducers = true;
+            storeAndForce();
+        }
+    }
+
+    /**
      * Notes that the segments before a position are going to be removed. Both copies are written first, because the
      * older one must not be valid any more.
      */
-    void truncate(final long newFirstPosition, final boolean isForced)
+    synchronized void truncate(final long newFirstPosition, final boolean isForced)
     {
         firstPosition = newFirstPosition;
         isWhole = false;
@@ -218,14 +235,14 @@ final class Mark implements AutoCloseable
         }
     }
 
-    void durable(final long newDurablePosition)
+    synchronized void durable(final long newDurablePosition)
     {
         durablePosition = newDurablePosition;
         store();
     }
 
     /** Ends a life after everything was forced. */
-    void end(final long newDurablePosition)
+    synchronized void end(final long newDurablePosition)
     {
         durablePosition = newDurablePosition;
         state = CLOSED;
@@ -280,7 +297,8 @@ final class Mark implements AutoCloseable
         state = one.getInt(40, LITTLE_ENDIAN);
         level = one.getInt(44, LITTLE_ENDIAN) == 0 ? Durability.FLUSHED : Durability.WRITTEN;
         isWhole = checksumOffset(one) == CHECKSUM_OFFSET;
-        isRestored = SmallFile.formatVersion(one) == FORMAT_VERSION;
+        isRestored = SmallFile.formatVersion(one) == RESTORED_FORMAT;
+        hasProducers = SmallFile.formatVersion(one) == FORMAT_VERSION;
         firstPosition = isWhole ? 0 : one.getLong(FIRST_POSITION_OFFSET, LITTLE_ENDIAN);
     }
 
@@ -292,7 +310,8 @@ final class Mark implements AutoCloseable
     private void store()
     {
         counter++;
-        SmallFile.putHead(copy, MAGIC, isRestored ? FORMAT_VERSION : isWhole ? WHOLE_FORMAT : CUT_FORMAT);
+        SmallFile.putHead(copy, MAGIC,
+            hasProducers ? FORMAT_VERSION : isRestored ? RESTORED_FORMAT : isWhole ? WHOLE_FORMAT : CUT_FORMAT);
         copy.putInt(12, life, LITTLE_ENDIAN);
         copy.putLong(16, counter, LITTLE_ENDIAN);
         copy.putLong(24, durablePosition, LITTLE_ENDIAN);

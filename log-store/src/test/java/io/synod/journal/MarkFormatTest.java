@@ -7,13 +7,18 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
 import io.synod.role.Acceptor;
+import io.synod.session.ProducerState;
+import io.synod.session.RecentSequences;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -34,8 +39,31 @@ final class MarkFormatTest
                 .timeNs(slot).noBody();
             assertTrue(new Acceptor(journal).takeDecided(entry.checksum(new EntryChecksum().compute(entry))) > 0);
         }
-        return ByteBuffer.wrap(Files.readAllBytes(directory.resolve("journal").resolve(Mark.NAME)))
-            .order(ByteOrder.LITTLE_ENDIAN).getInt(FORMAT_OFFSET);
+        return newestFormat();
+    }
+
+    /** Earlier releases look at both copies. */
+    private int newestFormat() throws IOException
+    {
+        final ByteBuffer mark = ByteBuffer.wrap(Files.readAllBytes(directory.resolve("journal").resolve(Mark.NAME)))
+            .order(ByteOrder.LITTLE_ENDIAN);
+        return Math.max(mark.getInt(FORMAT_OFFSET), mark.getInt(mark.capacity() / 2 + FORMAT_OFFSET));
+    }
+
+    @Test
+    void theFirstProducerChangesTheFormatBeforeAnyFsyncOfTheJournal() throws IOException
+    {
+        final DirectBuffer state = new ProducerState("importer", "", 1, 7, 0, 1, new RecentSequences(0)).encode();
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[BatchDescriptor.OPEN_LENGTH + state.capacity()]);
+        body.putBytes(BatchDescriptor.OPEN_LENGTH, state, 0, state.capacity());
+        try (MappedJournal journal = Journals.open(DiskStorage.open(directory.resolve("journal"))))
+        {
+            final Entry entry = new Entry().slot(1).ballot(3).originBallot(3).kind(EntryKind.SESSION_OPEN).epoch(1)
+                .firstSequence(1).timeNs(1).body(body, 0, body.capacity());
+            assertTrue(new Acceptor(journal).takeDecided(entry.checksum(new EntryChecksum().compute(entry))) > 0);
+            assertEquals(4, newestFormat());
+        }
+        assertEquals(4, formatAfter(EntryKind.RESTORED, 2), "for good");
     }
 
     @Test

@@ -19,7 +19,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * All little-endian. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}; that of a
  * {@link EntryKind#SESSION_OPEN} is {@code owner(8)}, or empty if the session is anybody's. Release 0.0.3 uses only
- * the lower half of the owner.
+ * the lower half of the owner. In a producer's session, a {@link ProducerDescriptor} follows the owner.
  */
 @Internal
 public final class BatchDescriptor
@@ -105,6 +105,12 @@ public final class BatchDescriptor
         return entry.length() == 0 ? 0 : entry.buffer().getLong(entry.offset(), LITTLE_ENDIAN);
     }
 
+    /** Whether an entry opens a producer's session. Releases before 0.2.0 reject such an entry. */
+    public static boolean opensProducer(final Entry entry)
+    {
+        return entry.kind() == EntryKind.SESSION_OPEN && entry.length() > OPEN_LENGTH;
+    }
+
     /**
      * Whether the body of an entry fits its kind and command count: every command lies inside it, and it ends with the
      * last one. Checked before an entry from a message is stored, so that later readers can rely on it.
@@ -120,7 +126,9 @@ public final class BatchDescriptor
             case EntryKind.MEMBERSHIP -> entry.commandCount() == 0 &&
                 MembershipDescriptor.isWellFormed(entry.buffer(), entry.offset(), entry.length());
             case EntryKind.SESSION_OPEN ->
-                (entry.length() == 0 || entry.length() == OPEN_LENGTH) && entry.commandCount() == 0;
+                entry.commandCount() == 0 && (entry.length() == 0 || entry.length() == OPEN_LENGTH ||
+                    ProducerDescriptor.isWellFormed(
+                        entry.buffer(), entry.offset() + OPEN_LENGTH, entry.length() - OPEN_LENGTH));
             case EntryKind.NO_OP, EntryKind.RESTORED -> entry.length() == 0 && entry.commandCount() == 0;
             default -> EntryKind.isStorable(entry.kind()) && entry.commandCount() == 0;
         };

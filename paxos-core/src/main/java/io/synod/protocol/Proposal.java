@@ -76,8 +76,17 @@ public final class Proposal
     /** A remaining voter has not learned of the last change. Restart, remove or replace that voter first. */
     public static final long LEFT_BEHIND = -21;
 
-    /** The named subscription belongs to another client. */
+    /** The named subscription or the producer belongs to another client. */
     public static final long NOT_OWNER = -22;
+
+    /** The producer's name is held at a higher epoch, or at the same epoch by another instance. */
+    public static final long STALE_EPOCH = -23;
+
+    /** A producer cannot resume, because its name has expired. */
+    public static final long PRODUCER_UNKNOWN = -24;
+
+    /** The table of producers is full. */
+    public static final long PRODUCER_LIMIT = -25;
 
     private Proposal()
     {

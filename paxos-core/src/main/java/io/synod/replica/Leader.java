@@ -4,6 +4,7 @@ package io.synod.replica;
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.BatchDescriptor;
+import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.MemberSet;
@@ -16,6 +17,8 @@ import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 import io.synod.role.Proposer;
 import io.synod.session.Claimant;
+import io.synod.session.ProducerClaim;
+import io.synod.session.ProducerTable;
 
 /** A member while it leads one ballot: proposes, replicates, decides, hands over. */
 final class Leader extends ReplicaPart
@@ -136,6 +139,35 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalWithoutRoom() : result;
     }
 
+    long offerAll(
+        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    {
+        if (handOver.isActive())
+        {
+            return Proposal.HANDING_OVER;
+        }
+        final long first = proposer.lookUp(sessionId, firstRequestId);
+        if (first != 0)
+        {
+            // The chain has all of these requests or none, but may remember only the last ones.
+            final long last = proposer.lookUp(sessionId, firstRequestId + CommandList.count(list, offset, length) - 1);
+            return last == 0 ? Proposal.REQUEST_GAP : last;
+        }
+        final long bytes = CommandList.batchLength(list, offset, length);
+        if (bytes > limits.maxBatchLength())
+        {
+            return Proposal.TOO_LONG;
+        }
+        if (!proposer.hasRoom((int)bytes))
+        {
+            closeBatch();
+        }
+        final long refusal = refusal(proposer.openLength() + (int)bytes);
+        final long result = refusal != 0 ? refusal :
+            proposer.offerAll(sessionId, firstRequestId, list, offset, length, step.timeNs());
+        return result == Proposal.JOURNAL_FULL ? refusalWithoutRoom() : result;
+    }
+
     /** A lack of room that may soon be over is no reason to tell anybody that a disk is full. */
     private long refusalWithoutRoom()
     {
@@ -147,6 +179,28 @@ final class Leader extends ReplicaPart
     {
         final long refusal = proposer.isSessionTableFull() ? Proposal.SESSION_LIMIT : refusal(0);
         return refusal != 0 ? refusal : propose(proposer.makeOpen(pipeline.nextSlot(), owner, step.timeNs()));
+    }
+
+    /** Closes the producer's previous session first, which fences that session and makes the last number exact. */
+    long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
+    {
+        final ProducerTable producers = proposer.producers();
+        final long timeNs = proposer.entryTimeNs(step.timeNs());
+        final long rejection = producers.judge(claim, claimant, timeNs);
+        if (rejection != 0)
+        {
+            return rejection;
+        }
+        final ProducerTable.Row known = producers.find(claim.name(), timeNs);
+        final long closed =
+            known != null && known.hasSession() ? closeSession(known.sessionId(), BatchDescriptor.CLOSED) : 0;
+        if (closed < 0)
+        {
+            return closed;
+        }
+        final DirectBuffer state = producers.grant(claim, claimant, timeNs).encode();
+        final long noRoom = proposer.isSessionTableFull() ? Proposal.SESSION_LIMIT : refusal(0);
+        return noRoom != 0 ? noRoom : propose(proposer.makeOpen(pipeline.nextSlot(), owner, state, timeNs));
     }
 
     long closeSession(final long sessionId, final int reason)

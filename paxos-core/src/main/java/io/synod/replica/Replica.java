@@ -19,6 +19,7 @@ import io.synod.role.ReplicatedClock;
 import io.synod.role.StandingLinks;
 import io.synod.session.Claimant;
 import io.synod.session.LogState;
+import io.synod.session.ProducerClaim;
 import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
@@ -173,6 +174,18 @@ public final class Replica extends ReplicaPart
             leader.offer(sessionId, requestId, buffer, offset, length) : Proposal.NOT_LEADER);
     }
 
+    /**
+     * As {@link #offer}, for the commands of a {@link io.synod.protocol.CommandList}, which have consecutive request
+     * ids. All go into one entry, or none does. Returns the last one's sequence, or a code of {@link Proposal}.
+     */
+    public long offerAll(
+        final long sessionId, final long firstRequestId, final DirectBuffer list, final int offset, final int length)
+    {
+        step.begin();
+        return step.end(memberRole.isLeader() ?
+            leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
+    }
+
     /** Opens a session that is anybody's. */
     public long openSession()
     {
@@ -188,6 +201,16 @@ public final class Replica extends ReplicaPart
     {
         leader.beginInput();
         return step.end(memberRole.isLeader() ? leader.openSession(owner) : Proposal.NOT_LEADER);
+    }
+
+    /**
+     * As {@link #openSession(long)}, for a producer. A rejection of the claim rests on undecided entries: it holds only
+     * once a later entry of the same ballot is decided.
+     */
+    public long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
+    {
+        leader.beginInput();
+        return step.end(memberRole.isLeader() ? leader.openProducer(claim, claimant, owner) : Proposal.NOT_LEADER);
     }
 
     /**

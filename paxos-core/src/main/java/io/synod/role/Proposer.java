@@ -10,6 +10,7 @@ import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
+import io.synod.protocol.CommandList;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Proposal;
@@ -17,6 +18,7 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.protocol.Verify;
 import io.synod.quorum.Group;
+import io.synod.session.ProducerTable;
 import io.synod.session.SessionTable;
 
 /**
@@ -108,10 +110,43 @@ public final class Proposer
         {
             return known;
         }
-        if (!isOpen && !open(length, timeNs))
+        if (!isOpen && !open(BatchDescriptor.alignedLength(length), timeNs))
         {
             return Proposal.JOURNAL_FULL;
         }
+        return add(sessionId, requestId, buffer, offset, length);
+    }
+
+    /**
+     * Adds the new commands of a {@link CommandList} to the open batch, which they must fit, or opens one. Returns the
+     * last one's sequence, or {@link Proposal#JOURNAL_FULL}.
+     */
+    public long offerAll(
+        final long sessionId,
+        final long firstRequestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length,
+        final long timeNs)
+    {
+        if (!isOpen && !open((int)CommandList.batchLength(list, offset, length), timeNs))
+        {
+            return Proposal.JOURNAL_FULL;
+        }
+        long sequence = 0;
+        int at = offset;
+        for (long requestId = firstRequestId; at < offset + length; requestId++)
+        {
+            final int commandLength = CommandList.lengthAt(list, at);
+            sequence = add(sessionId, requestId, list, at + CommandList.HEAD_LENGTH, commandLength);
+            at += CommandList.HEAD_LENGTH + commandLength;
+        }
+        return sequence;
+    }
+
+    private long add(
+        final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
+    {
         final MutableDirectBuffer body = journal.bodyBuffer();
         final int at = bodyOffset + bodyLength;
         BatchDescriptor.putHeader(body, at, sessionId, requestId, length);
@@ -132,6 +167,18 @@ public final class Proposer
         return chainSessions.isOpen(sessionId);
     }
 
+    /** The producers at the end of the chain. */
+    public ProducerTable producers()
+    {
+        return chainSessions.producers();
+    }
+
+    /** The time that the next entry gets at this reading of the clock. */
+    public long entryTimeNs(final long timeNs)
+    {
+        return Math.max(lastTimeNs, timeNs);
+    }
+
     public boolean isSessionTableFull()
     {
         return chainSessions.isFull();
@@ -145,7 +192,13 @@ public final class Proposer
     /** Whether a command still fits the open batch; true if none is open. */
     public boolean fits(final int length)
     {
-        return !isOpen || bodyLength + BatchDescriptor.alignedLength(length) <= bodyLimit;
+        return hasRoom(BatchDescriptor.alignedLength(length));
+    }
+
+    /** Whether the open batch has this many bytes left; true if none is open. */
+    public boolean hasRoom(final int bytes)
+    {
+        return !isOpen || bodyLength + bytes <= bodyLimit;
     }
 
     public int openLength()
@@ -197,6 +250,21 @@ public final class Proposer
         journal.bodyBuffer().putLong(offset, owner, ByteOrder.LITTLE_ENDIAN);
         make(slot, EntryKind.SESSION_OPEN, timeNs).body(journal.bodyBuffer(), offset, BatchDescriptor.OPEN_LENGTH);
         chainSessions.onEntry(entry);
+        return entry;
+    }
+
+    /** Makes an entry that opens a session for a producer, given as a {@link io.synod.protocol.ProducerDescriptor}. */
+    public Entry makeOpen(final long slot, final long owner, final DirectBuffer producer, final long timeNs)
+    {
+        final int length = BatchDescriptor.OPEN_LENGTH + producer.capacity();
+        final int offset = journal.openBody(length);
+        if (offset == Journal.NO_ROOM)
+        {
+            return null;
+        }
+        journal.bodyBuffer().putLong(offset, owner, ByteOrder.LITTLE_ENDIAN);
+        journal.bodyBuffer().putBytes(offset + BatchDescriptor.OPEN_LENGTH, producer, 0, producer.capacity());
+        chainSessions.onEntry(make(slot, EntryKind.SESSION_OPEN, timeNs).body(journal.bodyBuffer(), offset, length));
         return entry;
     }
 
@@ -262,9 +330,9 @@ public final class Proposer
         return nextSequence;
     }
 
-    private boolean open(final int commandLength, final long timeNs)
+    private boolean open(final int firstBytes, final long timeNs)
     {
-        bodyLimit = journal.batchLength(BatchDescriptor.alignedLength(commandLength), limits.maxBatchLength());
+        bodyLimit = journal.batchLength(firstBytes, limits.maxBatchLength());
         final int offset = journal.openBody(bodyLimit);
         if (offset == Journal.NO_ROOM)
         {

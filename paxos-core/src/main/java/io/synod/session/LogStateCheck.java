@@ -2,8 +2,10 @@
 package io.synod.session;
 
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongHashSet;
 
 import io.synod.protocol.MembershipDescriptor;
+import io.synod.protocol.ProducerDescriptor;
 import io.synod.protocol.SubscriptionDescriptor;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
@@ -23,8 +25,9 @@ public final class LogStateCheck
     /** Whether bytes have the layout of a {@link SessionsCopy}. */
     public static boolean areSessions(final DirectBuffer copy)
     {
+        final LongHashSet sessionIds = new LongHashSet();
         long at = 0;
-        while (at + SESSION_HEAD_LENGTH <= copy.capacity())
+        while (at + SESSION_HEAD_LENGTH <= copy.capacity() && copy.getLong((int)at) != 0)
         {
             final long sessionId = copy.getLong((int)at, LITTLE_ENDIAN);
             final long lastRequestId = copy.getLong((int)at + LAST_REQUEST_OFFSET, LITTLE_ENDIAN);
@@ -33,7 +36,27 @@ public final class LogStateCheck
             {
                 return false;
             }
+            sessionIds.add(sessionId);
             at += SESSION_HEAD_LENGTH + (long)count * Long.BYTES;
+        }
+        return areProducers(copy, at, sessionIds);
+    }
+
+    /** Each producer's session must be open, and belong to no other producer. */
+    private static boolean areProducers(final DirectBuffer copy, final long offset, final LongHashSet sessionIds)
+    {
+        long at = offset;
+        while (at + ProducerTable.HEAD_LENGTH + ProducerDescriptor.HEADER_LENGTH <= copy.capacity())
+        {
+            final long sessionId = copy.getLong((int)at + Long.BYTES, LITTLE_ENDIAN);
+            final int from = (int)at + ProducerTable.HEAD_LENGTH;
+            final int length = ProducerDescriptor.length(copy, from);
+            if (copy.getLong((int)at) != 0 || sessionId != 0 && !sessionIds.remove(sessionId) ||
+                length > copy.capacity() - from || !ProducerDescriptor.isWellFormed(copy, from, length))
+            {
+                return false;
+            }
+            at = (long)from + length;
         }
         return at == copy.capacity();
     }

@@ -26,6 +26,7 @@ public final class SessionTable
     private final int maxSessions;
     private final int rememberedRequests;
     private final int firstRingLength;
+    private final ProducerTable producers = new ProducerTable();
     private int mask;
     private long[] ids;
     private long[] lastRequestIds;
@@ -78,6 +79,12 @@ public final class SessionTable
     public int openSessions()
     {
         return openSessions;
+    }
+
+    /** The names under which sessions continue each other. Read only. */
+    public ProducerTable producers()
+    {
+        return producers;
     }
 
     public boolean isFull()
@@ -183,8 +190,9 @@ public final class SessionTable
         switch (entry.kind())
         {
             case EntryKind.BATCH -> onBatch(entry);
-            case EntryKind.SESSION_OPEN -> open(entry.slot(), entry.timeNs(), BatchDescriptor.owner(entry));
-            case EntryKind.SESSION_CLOSE -> close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()));
+            case EntryKind.SESSION_OPEN -> onOpen(entry);
+            case EntryKind.SESSION_CLOSE ->
+                close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()), entry.timeNs());
             default ->
             {
                 // Nothing else to do.
@@ -209,6 +217,7 @@ public final class SessionTable
         }
         openSessions = other.openSessions;
         lastFound = other.lastFound;
+        producers.copyFrom(other.producers);
     }
 
     /**
@@ -235,6 +244,7 @@ public final class SessionTable
         openSessions = 0;
         lastFound = 0;
         copy = null;
+        producers.clear();
         SessionsCopy.load(from, this);
     }
 
@@ -294,7 +304,7 @@ public final class SessionTable
     /** A hash of the table, to compare members at the same slot. */
     public long digest()
     {
-        long digest = openSessions;
+        long digest = openSessions + producers.digest();
         for (int i = 0; i < ids.length; i++)
         {
             if (ids[i] != FREE)
@@ -316,6 +326,16 @@ public final class SessionTable
             onCommand(sessionId, BatchDescriptor.requestId(entry.buffer(), at), sequence, entry.timeNs());
             at += BatchDescriptor.alignedLength(BatchDescriptor.length(entry.buffer(), at));
             sequence++;
+        }
+    }
+
+    private void onOpen(final Entry entry)
+    {
+        open(entry.slot(), entry.timeNs(), BatchDescriptor.owner(entry));
+        if (BatchDescriptor.opensProducer(entry))
+        {
+            producers.onOpened(entry.slot(),
+                ProducerState.decode(entry.buffer(), entry.offset() + BatchDescriptor.OPEN_LENGTH), entry.timeNs());
         }
     }
 
@@ -375,7 +395,7 @@ public final class SessionTable
     }
 
     /** Ignores a session that is not open: the log may hold both its owner's close and its expiry. */
-    private void close(final long sessionId)
+    private void close(final long sessionId, final long timeNs)
     {
         int hole = find(sessionId);
         if (hole == NOT_FOUND)
@@ -383,6 +403,7 @@ public final class SessionTable
             return;
         }
         beforeChange(hole);
+        producers.onClosing(this, hole, timeNs);
         openSessions--;
         ids[hole] = FREE;
         sequences[hole] = null;

@@ -18,6 +18,9 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * The upper half of the number of sequences is the lower half of the session's {@link SessionTable#ownerOf owner}. If
  * the owner's upper half is not 0, it comes before the oldest sequence and is counted as one, with the sign bit set.
  * Earlier releases take a negative sequence for one that is no longer kept.
+ * <p>
+ * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied at once. Releases before 0.2.0
+ * reject such a snapshot as malformed, so they cannot lose the producers unnoticed.
  */
 public final class SessionsCopy
 {
@@ -45,7 +48,9 @@ public final class SessionsCopy
             isPending[place] = table.sessionIdAt(place) != 0;
             total += isPending[place] ? HEAD_LENGTH + (long)countAt(place) * Long.BYTES : 0;
         }
-        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.toIntExact(total)));
+        final DirectBuffer producers = table.producers().copy();
+        buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.toIntExact(total + producers.capacity())));
+        buffer.putBytes((int)total, producers, 0, producers.capacity());
     }
 
     /** Copies some more sessions. Returns true if all are copied. */
@@ -114,7 +119,7 @@ public final class SessionsCopy
     static void load(final DirectBuffer from, final SessionTable into)
     {
         int at = 0;
-        while (at < from.capacity())
+        while (at < from.capacity() && from.getLong(at) != 0)
         {
             final long lastRequestId = from.getLong(at + 8, LITTLE_ENDIAN);
             final long countAndOwner = from.getLong(at + 24, LITTLE_ENDIAN);
@@ -137,5 +142,6 @@ public final class SessionsCopy
                 at += Long.BYTES;
             }
         }
+        into.producers().load(from, at);
     }
 }

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.session;
+
+/**
+ * A client's request for a session under a producer's name. It always names an epoch, so a request that was delayed
+ * cannot fence a later one.
+ *
+ * @param instance   as in {@link ProducerState}.
+ * @param startAfter the last number if the log does not know the name.
+ */
+public record ProducerClaim(String name, Mode mode, long epoch, long instance, long startAfter, long expiryNs)
+{
+    /** Whom a claim may replace, besides its own instance. The ordinals are sent in messages. */
+    public enum Mode
+    {
+        /** A producer with a lower epoch. */
+        NEXT,
+
+        /** A producer with a lower or equal epoch. */
+        TAKE_OVER,
+
+        /** Nobody: the instance has had a session, and continues in a new one. */
+        RESUME
+    }
+}
