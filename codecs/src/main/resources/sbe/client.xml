@@ -4,13 +4,13 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids 1 to 20 and 45, answers 21 to 40 and 44; the data of subscriptions has ids 41 to 43 and a separate
+    Requests have ids 1 to 20 and 45 to 47, answers 21 to 40, 44, 48, 50 and 51; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
                    id="102"
-                   version="3"
+                   version="4"
                    semanticVersion="0.1"
                    description="What clients and members say to each other"
                    byteOrder="littleEndian"
@@ -384,4 +384,27 @@
         <field name="subscriptionId" id="1" type="int64" description="Which"/>
         <field name="byteLimit" id="2" type="int64" description="Bytes since the subscription began, as SubscriptionCredit counts them"/>
     </sbe:message>
+    <sbe:message name="AppendAtomic" id="46" sinceVersion="4" description="A request: as AppendBatch, but all commands go into one entry, or none does">
+        <field name="sessionId" id="1" type="SessionId" description="The session of the requests"/>
+        <field name="requestId" id="2" type="RequestId" description="The first command's; the others follow without gaps"/>
+        <data name="commands" id="3" type="body" description="For each command its length, an int32, and its bytes"/>
+    </sbe:message>
+
+    <sbe:message name="OpenProducer" id="47" sinceVersion="4" description="A request: opens a session under a producer's name; the leader responds">
+        <field name="nonce" id="1" type="int64" description="Returned in the response"/>
+        <field name="epoch" id="2" type="int64" description="The claimed epoch, from 1"/>
+        <field name="instance" id="3" type="int64" description="Random; the same in all claims of one producer object"/>
+        <field name="startAfter" id="4" type="int64" description="The last number if the log does not know the name"/>
+        <field name="expiryNs" id="5" type="int64" description="How long the name is kept without a session"/>
+        <field name="mode" id="6" type="int32" description="0 next, 1 take over, 2 resume"/>
+        <data name="name" id="7" type="body" description="1 to 128 printable ASCII characters without spaces"/>
+    </sbe:message>
+
+    <sbe:message name="ProducerOpened" id="48" sinceVersion="4" description="The response to OpenProducer">
+        <field name="nonce" id="1" type="int64" description="The request's"/>
+        <field name="result" id="2" type="int64" description="The session id, or a negative code of Proposal"/>
+        <field name="epoch" id="3" type="int64" description="The name's epoch if the claim was granted or stale; otherwise 0"/>
+        <data name="state" id="4" type="body" description="As in ProducerDescriptor; empty with a code"/>
+    </sbe:message>
+
 </sbe:messageSchema>

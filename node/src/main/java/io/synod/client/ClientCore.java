@@ -9,6 +9,9 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.annotation.Internal;
+import io.synod.protocol.CommandList;
+import io.synod.protocol.Proposal;
+import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
@@ -30,7 +33,7 @@ import io.synod.transport.client.StartFound;
  * and no clock.
  * <p>
  * If a session ends early, the outcome of requests that were sent in it is unknown for good. The others are sent in the
- * next session.
+ * next session. A producer's next session reports which were stored, so a producer has no unknown outcomes.
  */
 @Internal
 public final class ClientCore extends MemberCore
@@ -45,7 +48,11 @@ public final class ClientCore extends MemberCore
     {
     };
 
+    /** The leader runs a release without atomic appends. */
+    public static final long UNSUPPORTED = -100;
+
     private final RequestWindow window;
+    private final int maxRequests;
     private final int maxBytes;
     private final int maxCommandLength;
     private final Outcomes outcomes = new Outcomes();
@@ -56,6 +63,8 @@ public final class ClientCore extends MemberCore
     private final AdminRequests admin;
     private final LongReplies longReplies = new LongReplies();
     private boolean isSessionWanted;
+    /** Null unless the sessions are a producer's. */
+    private ProducerCore producer;
     private long resultThrough;
     private long knownChanges;
     /** What the handler gets: ends where the answer does, and is empty after the call. */
@@ -82,6 +91,7 @@ public final class ClientCore extends MemberCore
         final long seed)
     {
         super(links, times);
+        this.maxRequests = maxRequests;
         this.maxBytes = maxBytes;
         this.maxCommandLength = maxCommandLength;
         window = new RequestWindow(maxRequests, maxBytes);
@@ -102,6 +112,19 @@ public final class ClientCore extends MemberCore
     public void wantSession()
     {
         isSessionWanted = true;
+    }
+
+    /** Opens sessions under a producer's name. Call this first, and then append only with {@link #produce}. */
+    public void produceAs(final ProducerCore newProducer)
+    {
+        producer = newProducer;
+        wantSession();
+    }
+
+    /** Null unless this is a producer's connection. */
+    public ProducerCore producer()
+    {
+        return producer;
     }
 
     /** Opens a session for {@link #submit}. */
@@ -139,6 +162,54 @@ public final class ClientCore extends MemberCore
             sender.sendReady(maxCommandLength(), nowNs);
         }
         return requestId;
+    }
+
+    /**
+     * Offers the two or more commands of a {@link CommandList} for one entry. Each gets a request id and an outcome.
+     *
+     * @return the first request id; or a code of {@link Appender}, or {@link #UNSUPPORTED}.
+     */
+    public long offerAll(final DirectBuffer list, final int offset, final int length, final int count)
+    {
+        wantSession();
+        if (sessionId() == 0)
+        {
+            return obstacle();
+        }
+        if (members.isLeaderTooOld())
+        {
+            return UNSUPPORTED;
+        }
+        if (count >= maxRequests || RequestWindow.weight(length, count) > maxCommandLength())
+        {
+            return Appender.TOO_LONG;
+        }
+        final long firstId =
+            answers.hasRoom(window.nextRequestId() + count - 1) ? window.addAll(list, offset, length, count) : 0;
+        if (firstId == 0)
+        {
+            return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
+        }
+        for (long requestId = firstId; requestId < firstId + count; requestId++)
+        {
+            outcomes.put(requestId, Appender.PENDING);
+            answers.take(requestId, nowNs);
+        }
+        sender.sendReady(maxCommandLength(), nowNs);
+        return firstId;
+    }
+
+    /**
+     * Offers a producer's command, or its {@link CommandList} if the count is above 1.
+     *
+     * @return as {@link #offerAll}, or a code of {@link ProducerCore}.
+     */
+    public long produce(
+        final long firstNumber, final DirectBuffer buffer, final int offset, final int length, final int count)
+    {
+        final long code = producer.failure() != null ? ProducerCore.FAILED :
+            sessionId() == 0 ? obstacle() : producer.judge(firstNumber, count, window.size());
+        return code != 0 ? code : count == 1 ? offer(buffer, offset, length) : offerAll(buffer, offset, length, count);
     }
 
     private long add(final DirectBuffer buffer, final int offset, final int length)
@@ -207,34 +278,65 @@ public final class ClientCore extends MemberCore
         }
         if (sessionId() == 0)
         {
-            return sessionRequest.open(links.outbox(members.leader()), nowNs);
+            return producer == null ? sessionRequest.open(links.outbox(members.leader()), nowNs) : openProducer();
         }
         sender.retry(nowNs);
         final int asked = answers.ask(
             links.outbox(members.leader()), members.changes(), window.firstRequestId() - 1, nowNs);
-        // It was within the limit of an earlier leader, but the present one would refuse it.
-        final boolean isTooLong = !window.isEmpty() && window.length(window.firstRequestId()) > maxCommandLength();
-        return asked + (isTooLong ? refuseFirst() : flush());
+        final long refusal = window.isEmpty() ? 0 : refusalOf(window.firstRequestId());
+        return asked + (refusal != 0 ? refuseFirst(refusal) : flush());
+    }
+
+    private int openProducer()
+    {
+        if (producer.failure() == null && members.isLeaderTooOld())
+        {
+            onProducerRejected(Proposal.OLDER_MEMBER, 0);
+        }
+        return producer.failure() == null ? sessionRequest.open(links.outbox(members.leader()), producer, nowNs) : 0;
+    }
+
+    /** Why this leader would reject a request that was acceptable to an earlier one; 0 if it would not. */
+    private long refusalOf(final long requestId)
+    {
+        if (window.weight(requestId) > maxCommandLength())
+        {
+            return Appender.TOO_LONG;
+        }
+        return members.isLeaderTooOld() && window.groupSize(requestId) > 1 ? UNSUPPORTED : 0;
     }
 
     /**
-     * Refuses the oldest request, which is too long for this leader. Requests of a session have no gaps, and another
-     * leader may have taken those that were sent. So if any was sent, the session is closed first, and the request is
-     * refused in the next one.
+     * Refuses the oldest request or group, which this leader would reject. Requests of a session have no gaps, and
+     * another leader may have taken those that were sent. So if any was sent, the session is closed first, and the
+     * request is refused in the next one.
      */
-    private int refuseFirst()
+    private int refuseFirst(final long reason)
     {
         if (sender.hasSentAnything())
         {
             return sessionRequest.close(links.outbox(members.leader()), sessionId(), nowNs);
         }
-        final long requestId = window.firstRequestId();
-        window.removeFirst();
-        sender.skipRemoved();
-        outcomes.put(requestId, Appender.TOO_LONG);
-        answers.take(requestId, nowNs);
-        handler.onRefused(requestId, Appender.TOO_LONG);
+        refuse(window.groupSize(window.firstRequestId()), reason);
+        if (producer != null)
+        {
+            // The numbers of its later commands no longer follow the last one.
+            refuse(window.size(), ProducerCore.OUT_OF_ORDER);
+        }
         return 1;
+    }
+
+    private void refuse(final int count, final long reason)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            final long requestId = window.firstRequestId();
+            window.removeFirst();
+            sender.skipRemoved();
+            outcomes.put(requestId, reason);
+            answers.take(requestId, nowNs);
+            handler.onRefused(requestId, reason);
+        }
     }
 
     /**
@@ -263,6 +365,8 @@ public final class ClientCore extends MemberCore
      */
     public boolean closeSession()
     {
+        // The producer may continue on another connection, which a late response to this one must not disturb.
+        isSessionWanted &= producer == null;
         if (isConnected())
         {
             links.outbox(members.leader()).sendCloseSession(sessionId());
@@ -338,6 +442,67 @@ public final class ClientCore extends MemberCore
     }
 
     @Override
+    public void onProducerOpened(
+        final int memberId, final long nonce, final long result, final long epoch, final ProducerState state)
+    {
+        if (producer == null || producer.failure() != null || !isSessionWanted || sessionId() != 0 ||
+            !sessionRequest.isCurrent(nonce))
+        {
+            return;
+        }
+        if (!sessionRequest.onAnswer(nonce, result))
+        {
+            onProducerRejected(result, epoch);
+            return;
+        }
+        final long firstNumber = producer.lastNumber() + 1;
+        producer.onOpened(state);
+        if (producer.failure() == null)
+        {
+            acknowledgeStored(firstNumber);
+        }
+        else
+        {
+            refuse(window.size(), ProducerCore.FAILED);
+        }
+        sender.begin(result, nowNs);
+    }
+
+    /** Completes the requests that the producer's previous session has stored, but not acknowledged. */
+    private void acknowledgeStored(final long firstNumber)
+    {
+        long number = firstNumber;
+        while (!window.isEmpty() && number <= producer.lastNumber())
+        {
+            final int size = window.groupSize(window.firstRequestId());
+            if (number + size - 1 > producer.lastNumber())
+            {
+                // Another instance with the same epoch has appended a part of this group.
+                refuse(window.size(), ProducerCore.OUT_OF_ORDER);
+                return;
+            }
+            final long sequence = producer.sequenceOf(number, size);
+            for (int i = 0; i < size; i++)
+            {
+                done(window.firstRequestId(), sequence == 0 ? 0 : sequence + i, Acknowledged.WRITTEN);
+            }
+            number += size;
+        }
+    }
+
+    private void onProducerRejected(final long code, final long epoch)
+    {
+        if (producer.onRejected(code, epoch, members.wasReplaced()))
+        {
+            sessionRequest.renew();
+        }
+        else if (producer.failure() != null)
+        {
+            refuse(window.size(), ProducerCore.FAILED);
+        }
+    }
+
+    @Override
     public void onAcks(final int memberId, final AckRuns runs)
     {
         if (runs.sessionId() != sessionId())
@@ -351,11 +516,25 @@ public final class ClientCore extends MemberCore
             for (int k = 0; k < runs.requests(i); k++)
             {
                 // Others were acknowledged before, or lie behind a request whose acknowledgement was lost.
-                if (first + k == window.firstRequestId() && !window.isEmpty())
+                final long place = first + k - window.firstRequestId();
+                if (place >= 0 && !window.isEmpty() && place < window.groupSize(window.firstRequestId()))
                 {
-                    done(first + k, runs.firstSequence(i) + k, durability);
+                    acknowledgeFirst(runs.firstSequence(i) + k - place, durability);
                 }
             }
+        }
+    }
+
+    /** Completes the oldest request or group. A group is one entry, so any of its acknowledgements counts for all. */
+    private void acknowledgeFirst(final long firstSequence, final Acknowledged durability)
+    {
+        for (int i = 0, size = window.groupSize(window.firstRequestId()); i < size; i++)
+        {
+            if (producer != null)
+            {
+                producer.onAcknowledged(firstSequence + i);
+            }
+            done(window.firstRequestId(), firstSequence + i, durability);
         }
     }
 
@@ -388,7 +567,7 @@ public final class ClientCore extends MemberCore
         sessionRequest.renew();
         // Members forget the answers of a session when it ends.
         answers.lose(window.firstRequestId() - 1, handler, nowNs);
-        while (!window.isEmpty() && sender.wasSent(window.firstRequestId()))
+        while (producer == null && !window.isEmpty() && sender.wasSent(window.firstRequestId()))
         {
             final long requestId = window.firstRequestId();
             window.removeFirst();

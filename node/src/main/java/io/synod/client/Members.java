@@ -35,6 +35,7 @@ public final class Members
     private int maxCommandLength;
     private int maxInFlight;
     private boolean isJournalFull;
+    private boolean knowsProducers = true;
     /** 0 until a member has answered. */
     private long formation;
     private boolean wasReplaced;
@@ -249,6 +250,7 @@ public final class Members
             isJournalFull = state.isJournalFull();
             maxCommandLength = state.maxCommandLength();
             maxInFlight = state.maxInFlight();
+            knowsProducers = state.knowsProducers();
         }
         else if (memberId == leader && !state.isLeader())
         {
@@ -492,5 +494,11 @@ public final class Members
     public boolean isJournalFull()
     {
         return isJournalFull;
+    }
+
+    /** Whether the leader is known to run a release without producers and atomic appends. */
+    boolean isLeaderTooOld()
+    {
+        return leader != NOBODY && !knowsProducers;
     }
 }

@@ -225,9 +225,11 @@ final class RequestSender
         {
             return false;
         }
-        final int size =
-            window.batchSize(nextToSend, limit, maxCommandLength, links.maxBatchLength(members.leader()));
-        if (!send(links.outbox(members.leader()), size))
+        final long nextGroup = window.nextGroup(nextToSend);
+        final int size = nextGroup == nextToSend ? window.groupSize(nextToSend) : window.batchSize(
+            nextToSend, Math.min(limit, nextGroup), maxCommandLength, links.maxBatchLength(members.leader()));
+        if (nextGroup == nextToSend ? !sendGroup(size, oldest, limit, maxCommandLength) :
+            !send(links.outbox(members.leader()), size))
         {
             return false;
         }
@@ -243,6 +245,18 @@ final class RequestSender
         }
         sentThrough = Math.max(sentThrough, nextToSend - 1);
         return true;
+    }
+
+    /**
+     * A group that exceeds the limit of requests in flight is sent alone. The members then forget the sequences of its
+     * first requests, but these follow from the last one's.
+     */
+    private boolean sendGroup(final int size, final long oldest, final long limit, final int maxCommandLength)
+    {
+        return (nextToSend + size <= limit || nextToSend == oldest) && !members.isLeaderTooOld() &&
+            window.weight(nextToSend) <= maxCommandLength &&
+            links.outbox(members.leader()).sendAppendAtomic(sessionId, nextToSend - sessionBase, window.buffer(),
+                window.offset(nextToSend) - RequestWindow.HEAD_LENGTH, window.batchLength(nextToSend, size));
     }
 
     private boolean send(final RequestOutbox outbox, final int size)

@@ -3,9 +3,13 @@ package io.synod.client;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.TreeMap;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.OrderedLog;
+import io.synod.protocol.CommandList;
 
 /**
  * The requests that are not acknowledged yet, with their bytes, oldest first. Its memory grows to what was needed at
@@ -20,13 +24,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class RequestWindow
 {
     /** Bytes before each request: its length. */
-    static final int HEAD_LENGTH = Integer.BYTES;
+    static final int HEAD_LENGTH = CommandList.HEAD_LENGTH;
 
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_BYTES = 1 << 10;
 
     private final int maxRequests;
     private final int maxBytes;
+    /** The atomic appends, each of several requests: their number by the first one's id. */
+    private final TreeMap<Long, Integer> groups = new TreeMap<>();
     private int requestMask;
     private int byteMask;
     private long[] positions;
@@ -84,6 +90,64 @@ final class RequestWindow
         bytes.putBytes(index + HEAD_LENGTH, buffer, offset, length);
         tailPosition = position + HEAD_LENGTH + length;
         return nextRequestId++;
+    }
+
+    /**
+     * Adds the commands of a {@link CommandList} as a group, which is stored in one piece.
+     *
+     * @return the first one's id, or 0 if there is no room for all.
+     */
+    long addAll(final DirectBuffer list, final int offset, final int length, final int count)
+    {
+        while (size() + count > positions.length)
+        {
+            if (!growRequests())
+            {
+                return 0;
+            }
+        }
+        // One request with the length of the list takes the space, which is then divided.
+        final long firstId = add(list, offset + HEAD_LENGTH, length - HEAD_LENGTH);
+        if (firstId == 0)
+        {
+            return 0;
+        }
+        long position = positions[(int)firstId & requestMask];
+        bytes.putInt((int)(position & byteMask), CommandList.lengthAt(list, offset), ByteOrder.LITTLE_ENDIAN);
+        for (nextRequestId = firstId; nextRequestId < firstId + count; nextRequestId++)
+        {
+            final int i = (int)nextRequestId & requestMask;
+            positions[i] = position;
+            lengths[i] = CommandList.lengthAt(bytes, (int)(position & byteMask));
+            position += HEAD_LENGTH + lengths[i];
+        }
+        groups.put(firstId, count);
+        return firstId;
+    }
+
+    /** The number of requests in the group that starts with this one; 1 if it starts none. */
+    int groupSize(final long requestId)
+    {
+        return groups.isEmpty() ? 1 : groups.getOrDefault(requestId, 1);
+    }
+
+    /** The first id of the first group from this request on; {@link Long#MAX_VALUE} if there is none. */
+    long nextGroup(final long requestId)
+    {
+        final Long firstId = groups.isEmpty() ? null : groups.ceilingKey(requestId);
+        return firstId == null ? Long.MAX_VALUE : firstId;
+    }
+
+    /** What this request, or the group that it starts, counts toward the leader's limit for one command. */
+    long weight(final long requestId)
+    {
+        final int size = groupSize(requestId);
+        return size == 1 ? length(requestId) : weight(batchLength(requestId, size), size);
+    }
+
+    static long weight(final int listLength, final int count)
+    {
+        return listLength + (long)count * (OrderedLog.ATOMIC_COMMAND_OVERHEAD - HEAD_LENGTH);
     }
 
     private boolean hasRoom(final int length)
@@ -145,9 +209,13 @@ final class RequestWindow
         return hasRoom(length);
     }
 
-    /** Removes the oldest request. */
+    /** Removes the oldest request. If it starts a group, the caller must remove the rest of the group too. */
     void removeFirst()
     {
+        if (!groups.isEmpty())
+        {
+            groups.remove(firstRequestId);
+        }
         firstRequestId++;
         headPosition = isEmpty() ? tailPosition : positions[(int)firstRequestId & requestMask];
     }

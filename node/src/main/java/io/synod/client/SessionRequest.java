@@ -40,6 +40,17 @@ final class SessionRequest
         return sent(nowNs - sentNs >= retryIntervalNs && leader.sendOpenSession(nonce), nowNs);
     }
 
+    int open(final RequestOutbox leader, final ProducerCore producer, final long nowNs)
+    {
+        return sent(nowNs - sentNs >= retryIntervalNs && leader.sendOpenProducer(nonce, producer.claim()), nowNs);
+    }
+
+    /** Whether a response belongs to the current request. */
+    boolean isCurrent(final long repliedNonce)
+    {
+        return repliedNonce == nonce;
+    }
+
     int close(final RequestOutbox leader, final long sessionId, final long nowNs)
     {
         return sent(nowNs - sentNs >= retryIntervalNs && leader.sendCloseSession(sessionId), nowNs);

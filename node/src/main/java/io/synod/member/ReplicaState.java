@@ -393,6 +393,12 @@ final class ReplicaState
         }
 
         @Override
+        public int clusterVersion()
+        {
+            return ReplicaState.this.clusterVersion();
+        }
+
+        @Override
         public long sessionOwner()
         {
             return links.sessionOwner(clusterVersion());

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.LogProducer;
 import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
 import io.synod.Start;
 import io.synod.Subscription;
+import io.synod.client.aeron.ClientConnection;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.Party.Right;
 
@@ -23,6 +27,14 @@ public abstract class FutureLog implements OrderedLog
 
     /** Set once, before anybody has this object. */
     abstract LogFutures futures();
+
+    abstract LogConnector connector();
+
+    /** Opens a connection to this log. */
+    ClientConnection newConnection()
+    {
+        return connector().channels.newConnection();
+    }
 
     /** Refuses if this process may not read the log. */
     abstract Starts starts();
@@ -59,6 +71,27 @@ public abstract class FutureLog implements OrderedLog
     {
         require(Right.APPEND);
         return futures().append(command);
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
+    {
+        require(Right.APPEND);
+        return futures().appendAll(commands);
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
+    {
+        require(Right.APPEND);
+        return futures().appendAllAsync(commands);
+    }
+
+    @Override
+    public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
+    {
+        require(Right.APPEND);
+        return connector().openProducer(name, options, this::newConnection);
     }
 
     @Override

@@ -7,12 +7,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.synod.LogOptions;
+import io.synod.LogProducer;
+import io.synod.ProducerOptions;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.LogRoute;
+import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.client.MemberStatus;
@@ -103,6 +107,15 @@ public final class LogConnector
     {
         route.belongTo(channels);
         return new NamedLog(this, route, machine, lingerNs);
+    }
+
+    /** Opens a producer for the log that the connections go to. */
+    CompletableFuture<LogProducer> openProducer(
+        final String name, final ProducerOptions options, final Supplier<ClientConnection> connections)
+    {
+        owner.refuseIfEnded().run();
+        return futures.openProducer(name, options, () -> handles.keep(RemoteClient.over(connections.get().carried(),
+            owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault())), LINGER_NS);
     }
 
     /** Asks log 0 for a status, which comes with the list of nodes. The channels then connect to the new ones. */

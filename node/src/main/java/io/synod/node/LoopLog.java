@@ -111,6 +111,14 @@ public final class LoopLog extends FutureLog
         return node.starts();
     }
 
+    /** Producers use the node's threads. */
+    @Override
+    LogConnector connector()
+    {
+        refuseIfClosed();
+        return node.connector();
+    }
+
     @Override
     LogFutures futures()
     {

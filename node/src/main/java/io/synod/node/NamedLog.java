@@ -219,6 +219,18 @@ public final class NamedLog extends FutureLog
     }
 
     @Override
+    LogConnector connector()
+    {
+        return connector;
+    }
+
+    @Override
+    ClientConnection newConnection()
+    {
+        return connect();
+    }
+
+    @Override
     LogFutures futures()
     {
         return futures;

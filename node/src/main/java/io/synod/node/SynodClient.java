@@ -187,6 +187,7 @@ public final class SynodClient extends FutureLog
         return ((NamedLog)logs.log(logName)).admin();
     }
 
+    @Override
     LogConnector connector()
     {
         return connector;

@@ -334,6 +334,7 @@ public final class SynodNode extends FutureLog
         return ((NamedLog)logs.log(logName)).admin();
     }
 
+    @Override
     LogConnector connector()
     {
         return connector;

@@ -94,10 +94,10 @@ final class ClientPaces
         return false;
     }
 
-    void onAppended(final String client, final int length, final long nowNs)
+    void onAppended(final String client, final int commands, final int length, final long nowNs)
     {
         final Pace pace = of(client, nowNs);
-        pace.commandsDueNs = Pace.dueNs(pace.commandsDueNs, nowNs, 1, pace.commandsPerSecond);
+        pace.commandsDueNs = Pace.dueNs(pace.commandsDueNs, nowNs, commands, pace.commandsPerSecond);
         pace.bytesDueNs = Pace.dueNs(pace.bytesDueNs, nowNs, length, pace.bytesPerSecond);
     }
 

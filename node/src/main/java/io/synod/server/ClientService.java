@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -8,11 +9,13 @@ import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 import io.synod.desk.DeskConfig;
+import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.server.PendingProposal.Kind;
 import io.synod.session.Claimant;
+import io.synod.session.ProducerClaim;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.AnswerPart;
@@ -44,6 +47,7 @@ public final class ClientService implements RequestInbox
     private final LeaderNews leaderNews;
     private final ClientPaces paces;
     private final Consumer<String> heldBack;
+    private final Substitutes.Check admission;
     private final boolean isNamedLog;
     private long nowNs;
     private long commands;
@@ -73,6 +77,8 @@ public final class ClientService implements RequestInbox
         starts = new StartLookups(replica, connections, positions, feeds);
         paces = clients.paces;
         heldBack = services::onHeldBack;
+        admission = (buffer, offset, length) ->
+            Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
         isNamedLog = links.isNamedLog();
         if (isNamedLog)
         {
@@ -271,6 +277,20 @@ public final class ClientService implements RequestInbox
     }
 
     @Override
+    public void onOpenProducer(final long connectionId, final long nonce, final ProducerClaim claim)
+    {
+        final Connection connection = served(connectionId);
+        if (connection != null)
+        {
+            final ProducerOpening opening = new ProducerOpening(replica, services, claim, nowNs);
+            final LongPredicate reply = result ->
+                result == Proposal.NOT_LEADER ? tellState(connection) : opening.respond(connection, nonce, result);
+            request(connection, new PendingProposal(Kind.SESSION, nonce, () -> opening.propose(nowNs), reply),
+                replica.sessions()::isOpen);
+        }
+    }
+
+    @Override
     public void onSavePosition(final long connectionId, final long nonce, final String name, final long nextSequence)
     {
         final Connection connection = served(connectionId);
@@ -319,6 +339,32 @@ public final class ClientService implements RequestInbox
         final int offset,
         final int length)
     {
+        return append(connectionId, sessionId, requestId, 1, buffer, offset, length);
+    }
+
+    @Override
+    public boolean onAppendAtomic(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        final int count = CommandList.count(list, offset, length);
+        return append(connectionId, sessionId, requestId, count, list, offset, length);
+    }
+
+    /** The bytes are a {@link CommandList} if there are several commands. */
+    private boolean append(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final int count,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
         final Connection connection = served(connectionId);
         if (connection == null)
         {
@@ -338,19 +384,20 @@ public final class ClientService implements RequestInbox
             return onNoCapacity(connection, requestId);
         }
         final long result = requestId > connection.ackedThrough + config.maxInFlight() ?
-            replies.tooMany(connection, sessionId) : offer(sessionId, requestId, buffer, offset, length);
+            replies.tooMany(connection, sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
+            offerAll(connection, requestId, buffer, offset, length);
         if (result > 0)
         {
-            commands++;
+            commands += count;
             if (isPaced)
             {
-                paces.onAppended(services.client(), length, nowNs);
+                paces.onAppended(services.client(), count, length, nowNs);
             }
             if (requestId > connection.takenThrough)
             {
                 connection.dropped.clear();
             }
-            connection.takenThrough = Math.max(connection.takenThrough, requestId);
+            connection.takenThrough = Math.max(connection.takenThrough, requestId + count - 1);
             // If an acknowledged request comes again, the acknowledgement was lost: send it again.
             connection.ackedThrough = Math.min(connection.ackedThrough, requestId - 1);
             connections.wake(connection);
@@ -381,6 +428,18 @@ public final class ClientService implements RequestInbox
             replica.role() == Role.LEADER ? services.refusalOf(buffer, offset, length) : null;
         return refusal == null ? replica.offer(sessionId, requestId, buffer, offset, length) :
             replica.offer(sessionId, requestId, refusal, 0, refusal.capacity());
+    }
+
+    private long offerAll(
+        final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
+    {
+        final DirectBuffer admitted =
+            replica.role() == Role.LEADER ? Substitutes.in(list, offset, length, admission) : list;
+        final long result = admitted == list ? replica.offerAll(connection.sessionId, requestId, list, offset, length) :
+            replica.offerAll(connection.sessionId, requestId, admitted, 0, admitted.capacity());
+        // Substitutes may be longer than the commands. The client cannot know that, and would resend them forever.
+        connection.isCloseWanted |= result == Proposal.TOO_LONG;
+        return result;
     }
 
     private boolean onNotTaken(final Connection connection, final long sessionId, final long result)

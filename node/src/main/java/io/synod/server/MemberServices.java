@@ -29,6 +29,12 @@ public interface MemberServices
         return false;
     }
 
+    /** The lowest version of the protocol among the members; 0 while one of them has not been heard. */
+    default int clusterVersion()
+    {
+        return Integer.MAX_VALUE;
+    }
+
     /** Whose the session is to be that a client asks for just now, as {@link Sender#owner}; 0 for anybody's. */
     default long sessionOwner()
     {

@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.Caller;
 import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.keys.Party;
@@ -63,6 +64,7 @@ public final class RightsCheck implements RequestInbox
     private final Consumer<String> orders;
     private final Consumer<String> refusals;
     private final Consumer<String> reasons = this::refuse;
+    private final Substitutes.Check commands = (buffer, offset, length) -> authorized(buffer, offset, length, true);
     /** Of the request that is being checked. */
     private Sender sender;
 
@@ -220,6 +222,31 @@ public final class RightsCheck implements RequestInbox
         final boolean isSame = allowed == buffer;
         return allowed == null || next.onAppend(connectionId, sessionId, requestId,
             allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
+    }
+
+    @Override
+    public boolean onAppendAtomic(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        final DirectBuffer allowed =
+            begin(connectionId) && mayUse(sessionId) ? Substitutes.in(list, offset, length, commands) : null;
+        final boolean isSame = allowed == list;
+        return allowed == null || next.onAppendAtomic(
+            connectionId, sessionId, requestId, allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());
+    }
+
+    @Override
+    public void onOpenProducer(final long connectionId, final long nonce, final ProducerClaim claim)
+    {
+        if (begin(connectionId) && may(Right.APPEND))
+        {
+            next.onOpenProducer(connectionId, nonce, claim);
+        }
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.StringJoiner;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.protocol.CommandList;
+import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
 
@@ -143,6 +145,19 @@ final class Said implements MemberLinks
                 lengths.add(Integer.toString(buffer.getInt(at, ByteOrder.LITTLE_ENDIAN)));
             }
             return say("append " + sessionId + " from " + requestId + " of " + lengths);
+        }
+
+        @Override
+        public boolean sendAppendAtomic(
+            final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
+        {
+            return say("atomic " + sessionId + " from " + requestId + " of " + CommandList.count(list, offset, length));
+        }
+
+        @Override
+        public boolean sendOpenProducer(final long nonce, final ProducerClaim claim)
+        {
+            return say("claim " + nonce + " " + claim.mode() + " " + claim.epoch());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.synod.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
 
@@ -43,6 +44,19 @@ class SilentOutbox implements RequestOutbox
     @Override
     public boolean sendAppendBatch(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendAppendAtomic(
+        final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendOpenProducer(final long nonce, final ProducerClaim claim)
     {
         return true;
     }

@@ -5,10 +5,13 @@ import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.client.aeron.RawClient;
 import io.synod.client.aeron.RawClient.Line;
+import io.synod.protocol.CommandList;
+import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
@@ -200,6 +203,23 @@ final class Attempts
         batch.putInt(0, command.length(), ByteOrder.LITTLE_ENDIAN);
         ownLine().send(to -> to.sendAppendBatch(session.id, 1, batch, 0, batch.capacity()));
         return () -> machine.applied.contains(command);
+    }
+
+    /** The first command is allowed to everyone who may append. */
+    BooleanSupplier appendAtomic(final Session session, final String start)
+    {
+        final String command = start + NUMBERS.incrementAndGet();
+        final DirectBuffer list = CommandList.of("app/put".getBytes(US_ASCII), command.getBytes(US_ASCII));
+        ownLine().send(to -> to.sendAppendAtomic(session.id, 1, list, 0, list.capacity()));
+        return () -> machine.applied.contains(command);
+    }
+
+    BooleanSupplier openProducer(final Line target)
+    {
+        final ProducerClaim claim =
+            new ProducerClaim("p" + NUMBERS.incrementAndGet(), ProducerClaim.Mode.NEXT, 1, 1, 0, 1L << 40);
+        line.sendOn(target, to -> to.sendOpenProducer(1, claim));
+        return gets(target, "onProducerOpened", 1L);
     }
 
     /** A keep-alive that is accepted also redirects the session's replies to its connection. */

@@ -16,6 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
+import io.synod.session.ProducerClaim;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -39,7 +40,7 @@ final class RightsCheckTest
     {
         Stream.of("onConnect", "onDisconnect", "onKeepAlive", "onUnsubscribe", "onAskStatus")
             .forEach(name -> NEEDED.put(name, null));
-        Stream.of("onOpenSession", "onAppend", "onCloseSession", "onAskAnswers")
+        Stream.of("onOpenSession", "onOpenProducer", "onAppend", "onAppendAtomic", "onCloseSession", "onAskAnswers")
             .forEach(name -> NEEDED.put(name, Right.APPEND));
         Stream.of("onSubscribe", "onCredit", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
@@ -139,7 +140,7 @@ final class RightsCheckTest
         final LogScope log = LogScope.named("billing/eu");
 
         assertEquals(needing(Right.APPEND), allowed(log, "append", "billing/"));
-        assertEquals(List.of(""), prefixes);
+        assertEquals(List.of("", ""), prefixes);
         assertEquals(needing(Right.READ), allowed(log, "read", "billing/"));
         assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription"), allowed(log, "administer", "billing/"));
         assertTrue(allowed(log, ALL, "billing/").contains("onAskBackup"));
@@ -157,7 +158,7 @@ final class RightsCheckTest
         for (final LogScope scope : List.of(LogScope.DEFAULT, LogScope.CATALOG, LogScope.named("any")))
         {
             assertEquals(NEEDED.keySet(), allowed(scope, ALL, Party.ALL_LOGS), scope::toString);
-            assertEquals(List.of("", ""), prefixes);
+            assertEquals(List.of("", "", ""), prefixes);
         }
     }
 
@@ -165,7 +166,7 @@ final class RightsCheckTest
     void theCatalogServesAPrefixOnlyThroughItsStateMachine() throws Exception
     {
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, ALL, "billing/"));
-        assertEquals(List.of("billing/", "billing/"), prefixes);
+        assertEquals(List.of("billing/", "billing/", "billing/"), prefixes);
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, "read", "billing/"));
     }
 
@@ -215,9 +216,9 @@ final class RightsCheckTest
         final LogScope groups = LogScope.named("orders/groups");
 
         assertEquals(needing(Right.READ), allowed(LogScope.named("orders/0"), "consume=orders:a"));
-        assertEquals(needing(null, "onOpenSession", "onCloseSession", "onAskAnswers"),
+        assertEquals(needing(null, "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers"),
             allowed(groups, "consume=orders:a consume=orders:b consume=other:c"));
-        assertEquals(List.of("a/ b/", "a/ b/"), prefixes);
+        assertEquals(List.of("a/ b/", "a/ b/", "a/ b/"), prefixes);
         assertFalse(groups.mayReadLog(party));
         assertEquals(Set.of(), allowed(groups, "produce=orders consume=orders"));
 
@@ -247,8 +248,14 @@ final class RightsCheckTest
             type == long.class ? 1L :
             type == int.class ? 0 :
             type == String.class ? "billing" :
+            type == ProducerClaim.class ? new ProducerClaim("billing", ProducerClaim.Mode.NEXT, 1, 1, 0, 1) :
             type == MemberOrder.class ? new MemberOrder(MemberChange.REMOVE, 1) : (Object)new UnsafeBuffer(new byte[8]))
             .toArray();
+        if ("onAppendAtomic".equals(method.getName()))
+        {
+            // One empty command.
+            arguments[arguments.length - 1] = Integer.BYTES;
+        }
         final Object result = method.invoke(checked, arguments);
         assertTrue(result == null || (Boolean)result, "a frame that is refused must not come again");
     }
@@ -290,7 +297,7 @@ final class RightsCheckTest
     {
         party = Party.client("billing", EnumSet.of(Right.APPEND, Right.READ), "billing/");
         final Set<String> unchecked = Set.of("onConnect", "onDisconnect", "onKeepAlive", "onUnsubscribe", "onAskStatus",
-            "onOpenSession", "onCloseSession", "onAskAnswers");
+            "onOpenSession", "onOpenProducer", "onCloseSession", "onAskAnswers");
         for (final Method method : RequestInbox.class.getMethods())
         {
             call(method);

@@ -6,6 +6,7 @@ import java.util.List;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.MemberState;
@@ -51,6 +52,12 @@ final class Told implements ReplyOutbox
     public boolean sendSessionOpened(final long nonce, final long result)
     {
         return tell("opened " + nonce + " " + result);
+    }
+
+    @Override
+    public boolean sendProducerOpened(final long nonce, final long result, final long epoch, final ProducerState state)
+    {
+        return tell("producer " + nonce + " " + result + " " + epoch);
     }
 
     @Override

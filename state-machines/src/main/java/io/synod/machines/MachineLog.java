@@ -2,6 +2,7 @@
 package io.synod.machines;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -9,7 +10,9 @@ import java.util.function.BiFunction;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.LogProducer;
 import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
 import io.synod.Querier;
 import io.synod.Start;
 import io.synod.Subscription;
@@ -126,6 +129,34 @@ public final class MachineLog implements OrderedLog
     public CompletableFuture<Long> append(final byte[] command) throws InterruptedException
     {
         return log.append(name.address(command));
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
+    {
+        return log.appendAll(commands.stream().map(name::address).toList());
+    }
+
+    @Override
+    public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
+    {
+        return log.appendAllAsync(commands.stream().map(name::address).toList());
+    }
+
+    /** All state machines share one set of producer names. */
+    @Override
+    public CompletableFuture<LogProducer> openProducer(final String producerName, final ProducerOptions options)
+    {
+        final CompletableFuture<LogProducer> opened = log.openProducer(producerName, options);
+        final CompletableFuture<LogProducer> addressed = opened.thenApply(inner -> new MachineProducer(inner, name));
+        final CompletableFuture<?> unused = addressed.whenComplete((producer, failure) ->
+        {
+            if (failure != null && !opened.cancel(false) && !opened.isCompletedExceptionally())
+            {
+                opened.join().close();
+            }
+        });
+        return addressed;
     }
 
     /** Also fails with {@link IllegalStateException} if the members have no state machine with this name. */

@@ -18,6 +18,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
+import io.synod.client.ProducerCore;
 import io.synod.handle.Handle;
 import io.synod.handle.UsedHandle;
 import io.synod.transport.aeron.MemberAddresses;
@@ -135,6 +136,14 @@ public final class RemoteClient extends UsedHandle implements Appender
         return tended();
     }
 
+    /** Opens a producer's sessions as soon as there is a leader. Append only with {@link #offerAll}. */
+    public RemoteClient asProducer(final ProducerCore producer)
+    {
+        core.produceAs(producer);
+        isAppender = true;
+        return this;
+    }
+
     /** Keeps the connection and its session alive, however rarely the application polls. */
     public RemoteClient tended()
     {
@@ -187,6 +196,27 @@ public final class RemoteClient extends UsedHandle implements Appender
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
         return take(COMMAND_WITH_REPLY, buffer, offset, length, 0);
+    }
+
+    /**
+     * As {@link ClientCore#produce} on a producer's connection, and otherwise as {@link ClientCore#offerAll}, which
+     * ignores the number. A handler must not call this.
+     */
+    public long offerAll(final long firstNumber, final DirectBuffer commands, final int count)
+    {
+        if (!use.tryUse())
+        {
+            return use.isClosed() ? CLOSED : BACK_PRESSURED;
+        }
+        try
+        {
+            return core.producer() == null ? core.offerAll(commands, 0, commands.capacity(), count) :
+                core.produce(firstNumber, commands, 0, commands.capacity(), count);
+        }
+        finally
+        {
+            endUse();
+        }
     }
 
     /** As {@link io.synod.Querier#ask}. */

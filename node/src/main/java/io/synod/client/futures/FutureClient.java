@@ -102,6 +102,18 @@ final class FutureClient implements Agent, AutoCloseable
         return queries.add(query, consistency, outcome, polled);
     }
 
+    /** As {@link RequestQueue#add}. */
+    CompletableFuture<Long> add(final Commands appended) throws InterruptedException
+    {
+        return commands.add(appended, polled);
+    }
+
+    /** As {@link RequestQueue#tryAdd}. */
+    CompletableFuture<Long> tryAdd(final Commands appended)
+    {
+        return commands.tryAdd(appended, polled);
+    }
+
     /** As {@link RequestQueue#tryAdd}. */
     <T> CompletableFuture<T> tryAdd(final byte[] command, final Outcome<T> outcome)
     {

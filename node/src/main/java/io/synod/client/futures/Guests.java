@@ -149,6 +149,7 @@ final class Guests
         private final AtomicBoolean isListed = new AtomicBoolean();
         /** Whether a request was added since it was last polled. */
         private volatile boolean isDue;
+        private volatile boolean isClosed;
         private long usedNs;
         private boolean isOver;
 
@@ -191,15 +192,21 @@ final class Guests
             return fault != null;
         }
 
-        /** Guests end with their host. */
+        /** Fails the guest's requests, and ends its session at the next sweep. */
         @Override
         public void close()
         {
+            isClosed = true;
             client.end(null);
         }
 
         private int work(final long nowNs)
         {
+            if (isClosed)
+            {
+                finish();
+                return 1;
+            }
             if (isDue || client.hasRequests())
             {
                 isDue = false;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +13,9 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Consistency;
+import io.synod.LogProducer;
 import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
 import io.synod.ReplicatedStateMachine;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
@@ -95,7 +98,7 @@ public final class LogFutures implements AutoCloseable
         client();
     }
 
-    private FutureClient client()
+    FutureClient client()
     {
         final FutureClient known = current;
         return known == null || known.hasEnded() ? start() : known;
@@ -213,6 +216,52 @@ public final class LogFutures implements AutoCloseable
     {
         Objects.requireNonNull(consistency, "consistency must not be null");
         return isTooLong(query) ? tooLong(query) : client().tryAsk(query.clone(), consistency);
+    }
+
+    /** As {@link OrderedLog#appendAll}. */
+    public CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
+    {
+        return appendAll(Commands.NO_NUMBER, commands);
+    }
+
+    /** As {@link OrderedLog#appendAllAsync}. */
+    public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
+    {
+        return appendAllAsync(Commands.NO_NUMBER, commands);
+    }
+
+    CompletableFuture<Long> appendAll(final long firstNumber, final List<byte[]> commands) throws InterruptedException
+    {
+        try
+        {
+            return client().add(Commands.copyOf(firstNumber, commands));
+        }
+        catch (final TooLongException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    CompletableFuture<Long> appendAllAsync(final long firstNumber, final List<byte[]> commands)
+    {
+        try
+        {
+            return client().tryAdd(Commands.copyOf(firstNumber, commands));
+        }
+        catch (final TooLongException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    /** As {@link OrderedLog#openProducer}. The producer is a guest of these futures, as in {@link #newGuest}. */
+    public CompletableFuture<LogProducer> openProducer(
+        final String name,
+        final ProducerOptions options,
+        final Supplier<RemoteClient> guestClients,
+        final long lingerNs)
+    {
+        return new FutureProducer(name, options, this, guestClients, lingerNs).open(callbacks);
     }
 
     /** As {@link OrderedLog#endSequence}. */

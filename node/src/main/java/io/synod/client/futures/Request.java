@@ -11,10 +11,12 @@ import io.synod.client.aeron.RemoteClient;
 /**
  * A command or a query, its future, and what that gives.
  *
+ * @param count       as in {@link Commands}, like {@code number}; 1 for a query.
  * @param consistency of a query; null for a command.
  * @param <T>         a sequence or an answer.
  */
-record Request<T>(DirectBuffer bytes, Consistency consistency, Outcome<T> outcome, AppendFuture<T> future)
+record Request<T>(
+    DirectBuffer bytes, int count, long number, Consistency consistency, Outcome<T> outcome, AppendFuture<T> future)
 {
     /** Returns its id, or a code of {@link io.synod.Appender}. */
     long send(final RemoteClient client)
@@ -22,6 +24,10 @@ record Request<T>(DirectBuffer bytes, Consistency consistency, Outcome<T> outcom
         if (consistency != null)
         {
             return client.ask(bytes, 0, bytes.capacity(), consistency);
+        }
+        if (count > 1 || number != Commands.NO_NUMBER)
+        {
+            return client.offerAll(number, bytes, count);
         }
         return outcome == Outcome.SEQUENCE ?
             client.offer(bytes, 0, bytes.capacity()) : client.submit(bytes, 0, bytes.capacity());

@@ -22,12 +22,16 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.Consistency;
+import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
+import io.synod.client.ClientCore;
+import io.synod.client.ProducerCore;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
+import io.synod.protocol.CommandList;
 
 /**
  * The commands of all threads, or their queries, from the call to the outcome of the future. At most
@@ -100,7 +104,18 @@ final class RequestQueue implements AckHandler, AnswerHandler
         final byte[] bytes, final Consistency consistency, final Outcome<T> outcome, final Pollers.Polled polled)
         throws InterruptedException
     {
-        final Request<T> request = newRequest(bytes, consistency, outcome);
+        return awaitAdd(newRequest(bytes, consistency, outcome), polled);
+    }
+
+    /** As above, for an atomic append or a producer's. The future gives the first sequence. */
+    CompletableFuture<Long> add(final Commands commands, final Pollers.Polled polled) throws InterruptedException
+    {
+        return awaitAdd(newRequest(commands), polled);
+    }
+
+    private <T> CompletableFuture<T> awaitAdd(final Request<T> request, final Pollers.Polled polled)
+        throws InterruptedException
+    {
         if (!room.tryAcquire())
         {
             // Only who has to wait may be interrupted.
@@ -113,7 +128,16 @@ final class RequestQueue implements AckHandler, AnswerHandler
     <T> CompletableFuture<T> tryAdd(
         final byte[] bytes, final Consistency consistency, final Outcome<T> outcome, final Pollers.Polled polled)
     {
-        final Request<T> request = newRequest(bytes, consistency, outcome);
+        return tryAdd(newRequest(bytes, consistency, outcome), polled);
+    }
+
+    CompletableFuture<Long> tryAdd(final Commands commands, final Pollers.Polled polled)
+    {
+        return tryAdd(newRequest(commands), polled);
+    }
+
+    private <T> CompletableFuture<T> tryAdd(final Request<T> request, final Pollers.Polled polled)
+    {
         return room.tryAcquire() ? add(request, polled) : CompletableFuture.failedFuture(new BackPressureException(
             "nothing was sent: " + MAX_WAITING +
             " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
@@ -121,8 +145,14 @@ final class RequestQueue implements AckHandler, AnswerHandler
 
     private <T> Request<T> newRequest(final byte[] bytes, final Consistency consistency, final Outcome<T> outcome)
     {
-        return new Request<>(new UnsafeBuffer(Objects.requireNonNull(bytes, "command must not be null")), consistency,
-            outcome, new AppendFuture<>(room, waitCause));
+        return new Request<>(new UnsafeBuffer(Objects.requireNonNull(bytes, "command must not be null")), 1,
+            Commands.NO_NUMBER, consistency, outcome, new AppendFuture<>(room, waitCause));
+    }
+
+    private Request<Long> newRequest(final Commands commands)
+    {
+        return new Request<>(commands.bytes(), commands.count(), commands.number(), null, Outcome.SEQUENCE,
+            new AppendFuture<>(room, waitCause));
     }
 
     private <T> CompletableFuture<T> add(final Request<T> request, final Pollers.Polled polled)
@@ -329,16 +359,49 @@ final class RequestQueue implements AckHandler, AnswerHandler
             sent.put(requestId, next);
             return true;
         }
-        if (requestId == Appender.TOO_LONG)
+        if (requestId == ProducerCore.DUPLICATE)
         {
-            fail(next, tooLong(next));
+            next.onAck(client.core().producer().sequenceOf(next.number(), next.count()));
+            callbacks.add(next.future());
+            hasSettled = true;
             return true;
         }
-        return false;
+        final RuntimeException rejection = rejection(next, requestId, client.core().inFlight());
+        if (rejection != null)
+        {
+            fail(next, rejection);
+        }
+        return rejection != null;
+    }
+
+    /** The exception for a code that rejects a request for good; null for other codes. */
+    private RuntimeException rejection(final Request<?> request, final long code, final int inFlight)
+    {
+        if (code == Appender.TOO_LONG)
+        {
+            return tooLong(request);
+        }
+        if (code == ClientCore.UNSUPPORTED)
+        {
+            return new SynodException(Reason.UNSUPPORTED,
+                "the leader runs a release before 0.2.0, which has no atomic appends: upgrade the members");
+        }
+        if (code == ProducerCore.FAILED || code == ProducerCore.OUT_OF_ORDER || code == ProducerCore.NO_HISTORY)
+        {
+            return client.core().producer().explain(code, request.number(), request.count(), inFlight);
+        }
+        return null;
     }
 
     private RuntimeException tooLong(final Request<?> request)
     {
+        if (request.count() > 1)
+        {
+            return new TooLongException("an atomic append of " + request.count() + " commands has " +
+                (request.bytes().capacity() - request.count() * CommandList.HEAD_LENGTH) + " bytes. With " +
+                OrderedLog.ATOMIC_COMMAND_OVERHEAD + " more for each command, that exceeds maxCommandLength=" +
+                client.maxCommandLength() + ": split it, or raise limits.maxCommandLength");
+        }
         return new TooLongException("a command of " + request.bytes().capacity() +
             " bytes is longer than maxCommandLength=" + client.maxCommandLength() + ": " +
             Appender.describe(Appender.TOO_LONG));
@@ -449,8 +512,15 @@ final class RequestQueue implements AckHandler, AnswerHandler
     public void onRefused(final long requestId, final long reason)
     {
         final Request<?> request = sent.get(requestId);
-        failSent(requestId, reason == Appender.TOO_LONG && request != null ? tooLong(request) :
-            SynodException.of(reason));
+        if (request == null)
+        {
+            return;
+        }
+        final RuntimeException rejection = rejection(request, reason, 0);
+        // A producer's commands that were in flight when it failed may be in the log.
+        failSent(requestId, reason == ProducerCore.FAILED && rejection instanceof SynodException failure ?
+            SynodException.unsafeToRetry(failure.reason(), failure.getMessage(), null) :
+            rejection != null ? rejection : SynodException.of(reason));
     }
 
     /** The answer may have come before. */

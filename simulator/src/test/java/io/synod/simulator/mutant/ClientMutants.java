@@ -18,8 +18,8 @@ final class ClientMutants
     static final List<Mutant> ALL = List.of(
         // The member's service.
         Mutant.of("A command is acknowledged before it is decided", "5, I14; history 28", DESK,
-            "            commands++;\n",
-            "            commands++;\n            final io.synod.transport.client.AckRuns early = " +
+            "            commands += count;\n",
+            "            commands += count;\n            final io.synod.transport.client.AckRuns early = " +
                 "new io.synod.transport.client.AckRuns().start(sessionId, 1);\n" +
                 "            early.addRun(requestId, result, 1);\n            connection.answers.sendAcks(early);\n"),
         Mutant.of("A session is judged by a table that has not come to its opening", "5, I14", ANSWERS,
@@ -77,8 +77,8 @@ final class ClientMutants
             .and(DESK, "replica.sessions()::isOpen);",
                 "slot -> slot > 0);"),
         Mutant.of("Acknowledgements with a gap are taken", "5, I14", CLIENT,
-            "if (first + k == window.firstRequestId() && !window.isEmpty())",
-            "if (first + k >= window.firstRequestId() && !window.isEmpty())"),
+            "!window.isEmpty() && place < window.groupSize(window.firstRequestId()))",
+            "!window.isEmpty())").and("runs.firstSequence(i) + k - place", "runs.firstSequence(i) + k"),
         Mutant.of("Nothing is sent again without being asked for", "5, V3", SENDER,
             "nowNs - progressNs >= retryIntervalNs",
             "nowNs < progressNs"),

@@ -4,9 +4,11 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
 
+import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.BodyDecoder;
+import io.synod.protocol.CommandList;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
@@ -31,6 +33,7 @@ final class AppendReader
 
     private final AppendDecoder append = new AppendDecoder();
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
+    private final AppendAtomicDecoder atomic = new AppendAtomicDecoder();
     /** For each connection, the first request of a batch for which there was no room. */
     private final Long2LongHashMap heldRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
@@ -43,7 +46,8 @@ final class AppendReader
 
     static boolean isAppend(final int templateId)
     {
-        return templateId == AppendDecoder.TEMPLATE_ID || templateId == AppendBatchDecoder.TEMPLATE_ID;
+        return templateId == AppendDecoder.TEMPLATE_ID || templateId == AppendBatchDecoder.TEMPLATE_ID ||
+            templateId == AppendAtomicDecoder.TEMPLATE_ID;
     }
 
     /** Whether all commands of the last frame were accepted. If not, the frame must be passed again. */
@@ -66,8 +70,13 @@ final class AppendReader
                 connectionId, append.sessionId(), append.requestId(), buffer, from, layout.bodyLength());
             return refusal;
         }
+        if (layout.templateId() == AppendAtomicDecoder.TEMPLATE_ID)
+        {
+            atomic.wrap(buffer, block, layout.blockLength(), layout.version());
+            return readAtomic(connectionId, buffer, from, layout.bodyLength());
+        }
         batch.wrap(buffer, block, layout.blockLength(), layout.version());
-        final int count = count(buffer, from, from + layout.bodyLength());
+        final int count = CommandList.count(buffer, from, layout.bodyLength());
         if (count == 0)
         {
             return FrameError.MALFORMED_BODY;
@@ -81,22 +90,20 @@ final class AppendReader
         return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
     }
 
-    /** The number of commands in the body; 0 if it does not consist of complete commands. */
-    private static int count(final DirectBuffer buffer, final int from, final int limit)
+    private FrameError readAtomic(final long connectionId, final DirectBuffer buffer, final int from, final int length)
     {
-        int count = 0;
-        int at = from;
-        while (limit - at >= LENGTH_LENGTH)
+        final int count = CommandList.count(buffer, from, length);
+        if (count < 2)
         {
-            final int length = buffer.getInt(at, BodyDecoder.BYTE_ORDER);
-            if (length < 0 || length > limit - at - LENGTH_LENGTH)
-            {
-                return 0;
-            }
-            at += LENGTH_LENGTH + length;
-            count++;
+            return FrameError.MALFORMED_BODY;
         }
-        return at == limit ? count : 0;
+        final FrameError refusal = ClientRules.checkRequest(atomic.sessionId(), atomic.requestId());
+        if (refusal != FrameError.NONE || !ClientRules.isId(atomic.requestId() + count - 1))
+        {
+            return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
+        }
+        isTaken = inbox.onAppendAtomic(connectionId, atomic.sessionId(), atomic.requestId(), buffer, from, length);
+        return FrameError.NONE;
     }
 
     /**

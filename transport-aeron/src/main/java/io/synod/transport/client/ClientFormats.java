@@ -5,6 +5,7 @@ import io.synod.codecs.client.AcksDecoder;
 import io.synod.codecs.client.AlarmDecoder;
 import io.synod.codecs.client.AnswerPartDecoder;
 import io.synod.codecs.client.AnswersLostDecoder;
+import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
@@ -34,8 +35,10 @@ import io.synod.codecs.client.MemberChangedDecoder;
 import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
 import io.synod.codecs.client.NamedLogsStatusDecoder;
+import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.PlacementStatusDecoder;
+import io.synod.codecs.client.ProducerOpenedDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
@@ -64,6 +67,8 @@ final class ClientFormats
         .with(CreditDecoder.TEMPLATE_ID, CreditDecoder.BLOCK_LENGTH)
         .with(AskStatusDecoder.TEMPLATE_ID, AskStatusDecoder.BLOCK_LENGTH)
         .withBody(AppendBatchDecoder.TEMPLATE_ID, AppendBatchDecoder.BLOCK_LENGTH)
+        .withBody(AppendAtomicDecoder.TEMPLATE_ID, AppendAtomicDecoder.BLOCK_LENGTH)
+        .withBody(OpenProducerDecoder.TEMPLATE_ID, OpenProducerDecoder.BLOCK_LENGTH)
         .withBody(SavePositionDecoder.TEMPLATE_ID, SavePositionDecoder.BLOCK_LENGTH)
         .withBody(AskPositionDecoder.TEMPLATE_ID, AskPositionDecoder.BLOCK_LENGTH)
         .with(AskBackupDecoder.TEMPLATE_ID, AskBackupDecoder.BLOCK_LENGTH)
@@ -79,6 +84,7 @@ final class ClientFormats
         .grownAt(MemberStateDecoder.TEMPLATE_ID, MemberStateDecoder.formationSinceVersion(),
             MemberStateDecoder.formationEncodingOffset())
         .with(SessionOpenedDecoder.TEMPLATE_ID, SessionOpenedDecoder.BLOCK_LENGTH)
+        .withBody(ProducerOpenedDecoder.TEMPLATE_ID, ProducerOpenedDecoder.BLOCK_LENGTH)
         .withGroup(AcksDecoder.TEMPLATE_ID, AcksDecoder.BLOCK_LENGTH,
             AcksDecoder.RunsDecoder.sbeBlockLength(), AckRuns.MAX_RUNS)
         .with(ExpectedDecoder.TEMPLATE_ID, ExpectedDecoder.BLOCK_LENGTH)

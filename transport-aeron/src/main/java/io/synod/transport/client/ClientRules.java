@@ -13,7 +13,7 @@ import io.synod.transport.FrameError;
 final class ClientRules
 {
     /** The least code of {@link Proposal}. */
-    static final long MIN_CODE = Proposal.NOT_OWNER;
+    static final long MIN_CODE = Proposal.PRODUCER_LIMIT;
 
     private static final int FLUSHED = 1;
     private static final int WRITTEN = 2;

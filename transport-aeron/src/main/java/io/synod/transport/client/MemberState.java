@@ -8,6 +8,9 @@ import io.synod.protocol.Ballot;
 @Internal
 public final class MemberState
 {
+    /** The first version of the client schema that has producers and atomic appends. */
+    static final int PRODUCERS_SINCE_VERSION = 4;
+
     private long leaderBallot;
     private boolean isLeader;
     private int durability;
@@ -19,6 +22,7 @@ public final class MemberState
     private int refusal;
     private long formation;
     private boolean knowsPositions = true;
+    private boolean knowsProducers = true;
 
     /** Sets the ballot of the leader that the member follows, its own if it leads, or {@link Ballot#NONE}. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
@@ -130,5 +134,17 @@ public final class MemberState
     public boolean knowsPositions()
     {
         return knowsPositions;
+    }
+
+    /** Sets whether the member accepts producers and atomic appends. Members before 0.2.0 drop these requests. */
+    public MemberState knowsProducers(final boolean newKnowsProducers)
+    {
+        knowsProducers = newKnowsProducers;
+        return this;
+    }
+
+    public boolean knowsProducers()
+    {
+        return knowsProducers;
     }
 }

@@ -21,6 +21,7 @@ import io.synod.codecs.client.MachineAnswerEncoder;
 import io.synod.codecs.client.MemberChangedEncoder;
 import io.synod.codecs.client.MemberListEncoder;
 import io.synod.codecs.client.MemberStateEncoder;
+import io.synod.codecs.client.ProducerOpenedEncoder;
 import io.synod.codecs.client.ResultEncoder;
 import io.synod.codecs.client.SavedPositionEncoder;
 import io.synod.codecs.client.SessionClosedEncoder;
@@ -29,6 +30,7 @@ import io.synod.codecs.client.SnapshotTakenEncoder;
 import io.synod.codecs.client.StartFoundEncoder;
 import io.synod.codecs.client.StatusEncoder;
 import io.synod.protocol.Verify;
+import io.synod.session.ProducerState;
 
 /**
  * Encodes the answers of a member to one client. After construction it allocates only for lists of members and names.
@@ -48,6 +50,7 @@ public final class ReplyEncoder implements ReplyOutbox
 
     private final MemberStateEncoder memberState = new MemberStateEncoder();
     private final SessionOpenedEncoder sessionOpened = new SessionOpenedEncoder();
+    private final ProducerOpenedEncoder producerOpened = new ProducerOpenedEncoder();
     private final AcksEncoder acks = new AcksEncoder();
     private final ExpectedEncoder expected = new ExpectedEncoder();
     private final SessionClosedEncoder sessionClosed = new SessionClosedEncoder();
@@ -117,6 +120,18 @@ public final class ReplyEncoder implements ReplyOutbox
             .result(result);
         return head.send(
             SessionOpenedEncoder.TEMPLATE_ID, SessionOpenedEncoder.BLOCK_LENGTH, sessionOpened.limit());
+    }
+
+    @Override
+    public boolean sendProducerOpened(final long nonce, final long result, final long epoch, final ProducerState state)
+    {
+        final DirectBuffer body = state == null ? new UnsafeBuffer(new byte[0]) : state.encode();
+        producerOpened.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .result(result)
+            .epoch(epoch);
+        return head.sendWithBody(
+            ProducerOpenedEncoder.TEMPLATE_ID, ProducerOpenedEncoder.BLOCK_LENGTH, body, 0, body.capacity());
     }
 
     @Override

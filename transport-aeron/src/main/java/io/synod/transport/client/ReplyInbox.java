@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.session.ProducerState;
 
 /**
  * Takes the answers of members: {@code onAcks} gets what {@link ReplyOutbox#sendAcks} sent, and so on for each
@@ -17,6 +18,12 @@ public interface ReplyInbox
     default void onSessionOpened(final int memberId, final long nonce, final long result)
     {
         // Only clients that append need this.
+    }
+
+    default void onProducerOpened(
+        final int memberId, final long nonce, final long result, final long epoch, final ProducerState state)
+    {
+        // Only producers need this.
     }
 
     default void onAcks(final int memberId, final AckRuns runs)

@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.session.ProducerState;
 
 /**
  * Sends the answers of a member to one client. A call returns false if there is no room now: nothing was sent.
@@ -17,6 +18,12 @@ public interface ReplyOutbox
 
     /** Answers a request to open a session with its id, or a negative code of {@code Proposal}. */
     boolean sendSessionOpened(long nonce, long result);
+
+    /**
+     * Responds to a producer's claim with the session id and the state in which the session starts, or with a code of
+     * {@code Proposal} and null. The epoch is the name's if the claim was granted or stale, and otherwise 0.
+     */
+    boolean sendProducerOpened(long nonce, long result, long epoch, ProducerState state);
 
     /** Acknowledges decided requests, at least one. */
     boolean sendAcks(AckRuns runs);

@@ -18,6 +18,7 @@ import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
 import io.synod.codecs.client.NamedLogsStatusDecoder;
 import io.synod.codecs.client.PlacementStatusDecoder;
+import io.synod.codecs.client.ProducerOpenedDecoder;
 import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
@@ -25,6 +26,8 @@ import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
 import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
+import io.synod.protocol.ProducerDescriptor;
+import io.synod.session.ProducerState;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
@@ -37,6 +40,7 @@ final class ReplyReader
 {
     private final MemberStateDecoder memberState = new MemberStateDecoder();
     private final SessionOpenedDecoder sessionOpened = new SessionOpenedDecoder();
+    private final ProducerOpenedDecoder producerOpened = new ProducerOpenedDecoder();
     private final ExpectedDecoder expected = new ExpectedDecoder();
     private final SessionClosedDecoder sessionClosed = new SessionClosedDecoder();
     private final ResultDecoder resultDecoder = new ResultDecoder();
@@ -73,6 +77,7 @@ final class ReplyReader
         {
             case MemberStateDecoder.TEMPLATE_ID -> onMemberState(buffer, block, layout, memberId);
             case SessionOpenedDecoder.TEMPLATE_ID -> onSessionOpened(buffer, block, layout, memberId);
+            case ProducerOpenedDecoder.TEMPLATE_ID -> onProducerOpened(buffer, offset, layout, memberId);
             case AcksDecoder.TEMPLATE_ID -> onAcks(buffer, block, layout, memberId);
             case ExpectedDecoder.TEMPLATE_ID -> onExpected(buffer, block, layout, memberId);
             case SessionClosedDecoder.TEMPLATE_ID -> onSessionClosed(buffer, block, layout, memberId);
@@ -119,7 +124,8 @@ final class ReplyReader
             .log(memberState.durability(), memberState.decidedSequence(), memberState.isJournalFull() == 1)
             .refusal(memberState.refusal())
             .formation(layout.version() == 0 ? 0 : memberState.formation())
-            .knowsPositions(layout.version() != 0);
+            .knowsPositions(layout.version() != 0)
+            .knowsProducers(layout.version() >= MemberState.PRODUCERS_SINCE_VERSION);
         inbox.onMemberState(memberId, state);
         return FrameError.NONE;
     }
@@ -165,6 +171,29 @@ final class ReplyReader
             return result > 0 ? FrameError.SESSION : FrameError.CODE;
         }
         inbox.onSessionOpened(memberId, sessionOpened.nonce(), result);
+        return FrameError.NONE;
+    }
+
+    private FrameError onProducerOpened(
+        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    {
+        producerOpened.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        final long result = producerOpened.result();
+        final int from = offset + layout.bodyFrom();
+        if (!ClientRules.isId(result) && !ClientRules.isCode(result))
+        {
+            return result > 0 ? FrameError.SESSION : FrameError.CODE;
+        }
+        if (!ClientRules.isIdOrNone(producerOpened.epoch()))
+        {
+            return FrameError.RANGE;
+        }
+        if (result > 0 ? !ProducerDescriptor.isWellFormed(buffer, from, layout.bodyLength()) : layout.bodyLength() > 0)
+        {
+            return FrameError.MALFORMED_BODY;
+        }
+        inbox.onProducerOpened(memberId, producerOpened.nonce(), result, producerOpened.epoch(),
+            result > 0 ? ProducerState.decode(buffer, from) : null);
         return FrameError.NONE;
     }
 

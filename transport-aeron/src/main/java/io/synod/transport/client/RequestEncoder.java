@@ -8,6 +8,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.codecs.client.AppendAtomicEncoder;
 import io.synod.codecs.client.AppendBatchEncoder;
 import io.synod.codecs.client.AppendEncoder;
 import io.synod.codecs.client.AskAnswersEncoder;
@@ -23,12 +24,14 @@ import io.synod.codecs.client.ConnectEncoder;
 import io.synod.codecs.client.CreditEncoder;
 import io.synod.codecs.client.DisconnectEncoder;
 import io.synod.codecs.client.KeepAliveEncoder;
+import io.synod.codecs.client.OpenProducerEncoder;
 import io.synod.codecs.client.OpenSessionEncoder;
 import io.synod.codecs.client.SavePositionEncoder;
 import io.synod.codecs.client.SubscribeEncoder;
 import io.synod.codecs.client.TakeSnapshotEncoder;
 import io.synod.codecs.client.UnsubscribeEncoder;
 import io.synod.protocol.ConfigException;
+import io.synod.session.ProducerClaim;
 
 /** Encodes the requests of a client to one member. Does not allocate after construction, and does not copy commands. */
 @Internal
@@ -47,6 +50,8 @@ public final class RequestEncoder implements RequestOutbox
     private final OpenSessionEncoder openSession = new OpenSessionEncoder();
     private final AppendEncoder append = new AppendEncoder();
     private final AppendBatchEncoder appendBatch = new AppendBatchEncoder();
+    private final AppendAtomicEncoder appendAtomic = new AppendAtomicEncoder();
+    private final OpenProducerEncoder openProducer = new OpenProducerEncoder();
     private final CloseSessionEncoder closeSession = new CloseSessionEncoder();
     private final AskAnswersEncoder askAnswers = new AskAnswersEncoder();
     private final AskMachineEncoder askMachine = new AskMachineEncoder();
@@ -141,6 +146,30 @@ public final class RequestEncoder implements RequestOutbox
             .requestId(requestId);
         return head.sendWithBody(
             AppendBatchEncoder.TEMPLATE_ID, AppendBatchEncoder.BLOCK_LENGTH, commands, offset, length);
+    }
+
+    @Override
+    public boolean sendAppendAtomic(
+        final long sessionId, final long requestId, final DirectBuffer list, final int offset, final int length)
+    {
+        appendAtomic.wrap(buffer, ClientHead.BLOCK)
+            .sessionId(sessionId)
+            .requestId(requestId);
+        return head.sendWithBody(
+            AppendAtomicEncoder.TEMPLATE_ID, AppendAtomicEncoder.BLOCK_LENGTH, list, offset, length);
+    }
+
+    @Override
+    public boolean sendOpenProducer(final long nonce, final ProducerClaim claim)
+    {
+        openProducer.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .epoch(claim.epoch())
+            .instance(claim.instance())
+            .startAfter(claim.startAfter())
+            .expiryNs(claim.expiryNs())
+            .mode(claim.mode().ordinal());
+        return sendName(OpenProducerEncoder.TEMPLATE_ID, OpenProducerEncoder.BLOCK_LENGTH, claim.name());
     }
 
     @Override

@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.session.ProducerClaim;
 
 /**
  * Takes the requests of clients: {@code onConnect} gets what {@link RequestOutbox#sendConnect} sent, and so on for each
@@ -41,6 +42,12 @@ public interface RequestInbox
      */
     boolean onAppend(
         long connectionId, long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
+
+    /** As {@link #onAppend}, for a valid {@link io.synod.protocol.CommandList} of at least two commands. */
+    boolean onAppendAtomic(
+        long connectionId, long sessionId, long requestId, DirectBuffer list, int offset, int length);
+
+    void onOpenProducer(long connectionId, long nonce, ProducerClaim claim);
 
     void onCloseSession(long connectionId, long sessionId);
 

@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
@@ -11,6 +12,7 @@ import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.CloseSessionDecoder;
 import io.synod.codecs.client.ConnectDecoder;
 import io.synod.codecs.client.DisconnectDecoder;
+import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 
 /**
@@ -31,7 +33,8 @@ public final class RequestOrder
         return switch (templateId(frame, offset))
         {
             case OpenSessionDecoder.TEMPLATE_ID, AskAnswersDecoder.TEMPLATE_ID, AppendDecoder.TEMPLATE_ID,
-                AppendBatchDecoder.TEMPLATE_ID, CloseSessionDecoder.TEMPLATE_ID, DisconnectDecoder.TEMPLATE_ID -> true;
+                AppendBatchDecoder.TEMPLATE_ID, CloseSessionDecoder.TEMPLATE_ID, DisconnectDecoder.TEMPLATE_ID,
+                AppendAtomicDecoder.TEMPLATE_ID, OpenProducerDecoder.TEMPLATE_ID -> true;
             default -> false;
         };
     }

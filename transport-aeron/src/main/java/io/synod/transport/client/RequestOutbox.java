@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.session.ProducerClaim;
 
 /**
  * Sends the requests of a client to one member. A call returns false if there is no room now: nothing was sent, and the
@@ -41,6 +42,15 @@ public interface RequestOutbox
      * an int32 and then its bytes, without padding.
      */
     boolean sendAppendBatch(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
+
+    /**
+     * As {@link #sendAppendBatch}, but all commands go into one entry, or none does. Members before 0.2.0 drop this
+     * request and the next one: see {@link MemberState#knowsProducers}.
+     */
+    boolean sendAppendAtomic(long sessionId, long requestId, DirectBuffer list, int offset, int length);
+
+    /** Asks for a new session under a producer's name. */
+    boolean sendOpenProducer(long nonce, ProducerClaim claim);
 
     /** Asks to close a session. */
     boolean sendCloseSession(long sessionId);

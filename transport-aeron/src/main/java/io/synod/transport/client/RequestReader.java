@@ -16,13 +16,16 @@ import io.synod.codecs.client.ConnectDecoder;
 import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.DisconnectDecoder;
 import io.synod.codecs.client.KeepAliveDecoder;
+import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
 import io.synod.protocol.MembershipDescriptor;
+import io.synod.protocol.ProducerDescriptor;
 import io.synod.session.OwnerRecord;
+import io.synod.session.ProducerClaim;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
@@ -36,6 +39,7 @@ final class RequestReader
     private final ConnectDecoder connect = new ConnectDecoder();
     private final KeepAliveDecoder keepAlive = new KeepAliveDecoder();
     private final OpenSessionDecoder openSession = new OpenSessionDecoder();
+    private final OpenProducerDecoder openProducer = new OpenProducerDecoder();
     private final CloseSessionDecoder closeSession = new CloseSessionDecoder();
     private final AskAnswersDecoder askAnswers = new AskAnswersDecoder();
     private final AskMachineDecoder askMachine = new AskMachineDecoder();
@@ -67,6 +71,7 @@ final class RequestReader
             case DisconnectDecoder.TEMPLATE_ID -> onDisconnect(connectionId);
             case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(buffer, block, layout, connectionId);
             case OpenSessionDecoder.TEMPLATE_ID -> onOpenSession(buffer, block, layout, connectionId);
+            case OpenProducerDecoder.TEMPLATE_ID -> onOpenProducer(buffer, offset, layout, connectionId);
             case CloseSessionDecoder.TEMPLATE_ID -> onCloseSession(buffer, block, layout, connectionId);
             case AskAnswersDecoder.TEMPLATE_ID -> onAskAnswers(buffer, block, layout, connectionId);
             case AskMachineDecoder.TEMPLATE_ID -> onAskMachine(buffer, offset, layout, connectionId);
@@ -155,6 +160,32 @@ final class RequestReader
     {
         openSession.wrap(buffer, block, layout.blockLength(), layout.version());
         inbox.onOpenSession(connectionId, openSession.nonce());
+        return FrameError.NONE;
+    }
+
+    private FrameError onOpenProducer(
+        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    {
+        openProducer.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        final int from = offset + layout.bodyFrom();
+        final ProducerClaim.Mode[] modes = ProducerClaim.Mode.values();
+        if (openProducer.mode() < 0 || openProducer.mode() >= modes.length)
+        {
+            return FrameError.CODE;
+        }
+        if (!ClientRules.isId(openProducer.epoch()) ||
+            openProducer.startAfter() < 0 || openProducer.startAfter() > ProducerDescriptor.MAX_START ||
+            openProducer.expiryNs() < 1 || openProducer.expiryNs() > ProducerDescriptor.MAX_EXPIRY_NS)
+        {
+            return FrameError.RANGE;
+        }
+        if (!ProducerDescriptor.isName(buffer, from, layout.bodyLength()))
+        {
+            return FrameError.MALFORMED_BODY;
+        }
+        inbox.onOpenProducer(connectionId, openProducer.nonce(), new ProducerClaim(
+            buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), modes[openProducer.mode()],
+            openProducer.epoch(), openProducer.instance(), openProducer.startAfter(), openProducer.expiryNs()));
         return FrameError.NONE;
     }
 

@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.client.CreditDecoder;
+import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.transport.FrameError;
 
 /** Both sides of a link as one: a frame goes to the adapter of the stream that its template id flows on. */
@@ -35,7 +36,9 @@ final class Adapters
             final long accepted = commands.count(FrameError.NONE);
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;
         }
-        if (templateId >= FIRST_ANSWER && templateId != CreditDecoder.TEMPLATE_ID)
+        final boolean isLaterRequest =
+            templateId >= CreditDecoder.TEMPLATE_ID && templateId <= OpenProducerDecoder.TEMPLATE_ID;
+        if (templateId >= FIRST_ANSWER && !isLaterRequest)
         {
             return answers.onFrame(buffer, offset, length);
         }

@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Frames of earlier versions of the schema are still understood: of version 0 and 2, as the released commits
- * {@code 2ee688a} and {@code 5d31bcc3} sent them, and of version 1.
+ * {@code 2ee688a} and {@code 5d31bcc3} sent them, and of versions 1 and 3.
  */
 class ClientFirstVersionTest
 {
@@ -54,10 +54,22 @@ class ClientFirstVersionTest
         isReadAsToday(message, 2);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion3IsReadAsToday(final ClientMessage message) throws IOException
+    {
+        isReadAsToday(message, 3);
+    }
+
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
-        final String earlier = today
+        final String released = today.replace("knowsProducers=true", "knowsProducers=false");
+        if (version == 3)
+        {
+            return released;
+        }
+        final String earlier = released
             .replaceFirst("(onMemberChanged.* )true]", "$1false]")
             .replaceFirst("(release=.)[^]]*", "$1")
             .replaceFirst("(backupAgeMs=.)[^]]*", "$1-1")

@@ -4,6 +4,7 @@ package io.synod.transport.client;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -12,6 +13,9 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Proposal;
+import io.synod.session.ProducerClaim;
+import io.synod.session.ProducerState;
+import io.synod.session.RecentSequences;
 
 /** One of each message between a client and member 2; some in more than one shape. Golden files bear these names. */
 enum ClientMessage
@@ -23,6 +27,8 @@ enum ClientMessage
     APPEND,
     APPEND_EMPTY,
     APPEND_BATCH,
+    APPEND_ATOMIC,
+    OPEN_PRODUCER,
     CLOSE_SESSION,
     ASK_ANSWERS,
     ASK_MACHINE,
@@ -42,6 +48,8 @@ enum ClientMessage
     MEMBER_STATE_REFUSING,
     SESSION_OPENED,
     SESSION_OPENED_NOT,
+    PRODUCER_OPENED,
+    PRODUCER_OPENED_NOT,
     ACKS,
     ACKS_FULL,
     EXPECTED,
@@ -140,14 +148,19 @@ enum ClientMessage
             case START_FOUND -> to.answers().sendStartFound(NONCE, new StartFound(1009, 1003));
             case MEMBER_CHANGED -> to.answers().sendMemberChanged(NONCE, 1001);
             case CLUSTER_MEMBERS -> to.answers().sendClusterMembers(clusterMembers());
-            default -> sendBulk(to);
+            default -> sendOthers(to);
         };
     }
 
-    private boolean sendBulk(final Outboxes to)
+    private boolean sendOthers(final Outboxes to)
     {
         return switch (this)
         {
+            case APPEND_ATOMIC -> to.requests().sendAppendAtomic(SESSION, 44, new UnsafeBuffer(BATCH), 1, 20);
+            case OPEN_PRODUCER -> to.requests().sendOpenProducer(
+                NONCE, new ProducerClaim("billing", ProducerClaim.Mode.RESUME, 3, -77, 40, 1L << 49));
+            case PRODUCER_OPENED -> to.answers().sendProducerOpened(NONCE, SESSION, 3, producer());
+            case PRODUCER_OPENED_NOT -> to.answers().sendProducerOpened(NONCE, Proposal.STALE_EPOCH, 4, null);
             case COMMANDS -> to.commands().sendCommands(3, batch(), 0, batch().length());
             case COMMANDS_REST -> to.commands().sendCommands(3, batch(), 24, 40);
             case FEED_STATE -> to.commands().sendFeedState(3, 1003, Refusals.TRUNCATED);
@@ -171,6 +184,13 @@ enum ClientMessage
     private static boolean sendNoPosition(final ReplyOutbox to)
     {
         return to.sendSavedPosition(NONCE, SavedPosition.NONE, Proposal.SUBSCRIPTION_LIMIT);
+    }
+
+    private static ProducerState producer()
+    {
+        final RecentSequences recent = new RecentSequences(40);
+        LongStream.of(1001, 1002, 1007).forEach(recent::add);
+        return new ProducerState("billing", "accounts", 3, -77, 40, 1L << 49, recent);
     }
 
     private static SnapshotAnswer snapshot()

@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import java.nio.ByteOrder;
+
 import org.agrona.DirectBuffer;
+
+import io.synod.session.ProducerClaim;
+import io.synod.session.ProducerState;
 
 /** Counts calls and checks, without the codec's rules, that whatever arrives is in the range its users rely on. */
 final class RangeInboxes implements Inboxes
@@ -52,7 +57,7 @@ final class RangeInboxes implements Inboxes
 
     private static void isResult(final long result)
     {
-        that(result >= -21 && result != 0 && result <= GREATEST);
+        that(result >= -25 && result != 0 && result <= GREATEST);
     }
 
     private static void isPiece(final DirectBuffer buffer, final int offset, final int length)
@@ -107,6 +112,55 @@ final class RangeInboxes implements Inboxes
         isId(requestId);
         isPiece(buffer, offset, length);
         return true;
+    }
+
+    @Override
+    public boolean onAppendAtomic(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final DirectBuffer list,
+        final int offset,
+        final int length)
+    {
+        from(connectionId);
+        isId(sessionId);
+        isId(requestId);
+        isPiece(list, offset, length);
+        int count = 0;
+        for (int at = offset; at < offset + length; count++)
+        {
+            final int commandLength = list.getInt(at, ByteOrder.LITTLE_ENDIAN);
+            that(commandLength >= 0 && commandLength <= offset + length - at - Integer.BYTES);
+            at += Integer.BYTES + commandLength;
+        }
+        that(count >= 2);
+        isId(requestId + count - 1);
+        return true;
+    }
+
+    @Override
+    public void onOpenProducer(final long connectionId, final long nonce, final ProducerClaim claim)
+    {
+        from(connectionId);
+        isId(claim.epoch());
+        isIdOrNone(claim.startAfter());
+        that(claim.mode() != null && claim.expiryNs() > 0 && claim.name().matches("[!-~]{1,128}"));
+    }
+
+    @Override
+    public void onProducerOpened(
+        final int memberId, final long nonce, final long result, final long epoch, final ProducerState state)
+    {
+        from(memberId);
+        isResult(result);
+        isIdOrNone(epoch);
+        that(result > 0 == (state != null));
+        if (state != null)
+        {
+            isIdOrNone(state.lastNumber());
+            that(state.epochStart() >= 0 && state.epochStart() <= state.lastNumber());
+        }
     }
 
     @Override
@@ -214,7 +268,7 @@ final class RangeInboxes implements Inboxes
         isName("a".concat(position.name()).substring(position.name().isEmpty() ? 0 : 1));
         isIdOrNone(position.nextSequence());
         isIdOrNone(position.decidedSequence());
-        that(position.savedNs() >= 0 && position.timeNs() >= 0 && result <= 0 && result >= -21);
+        that(position.savedNs() >= 0 && position.timeNs() >= 0 && result <= 0 && result >= -25);
     }
 
     @Override
@@ -406,7 +460,7 @@ final class RangeInboxes implements Inboxes
         final int memberId, final long nonce, final long result, final boolean isDecided)
     {
         from(memberId);
-        that(result >= -21 && result <= GREATEST);
+        that(result >= -25 && result <= GREATEST);
     }
 
     @Override

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.synod.Appender;
+import io.synod.ProducerOptions;
+import io.synod.SynodException;
+import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
+import io.synod.protocol.Proposal;
+import io.synod.session.ProducerClaim;
+import io.synod.session.ProducerState;
+import io.synod.session.ProducerTable;
+import io.synod.session.RecentSequences;
+
+/**
+ * The identity and numbers of one producer, which outlast its sessions and connections. Each of its sessions starts
+ * with the log's exact last number, and no other session can append under its name, so the client can tell duplicates
+ * and gaps before it sends anything. One thread, except where noted; no sockets and no clock.
+ */
+@Internal
+public final class ProducerCore
+{
+    /** All commands of an append are in the log already. */
+    public static final long DUPLICATE = -101;
+
+    /** An append leaves a gap, or has both old and new numbers. */
+    public static final long OUT_OF_ORDER = -102;
+
+    /** An append continues numbers that the log does not know. */
+    public static final long NO_HISTORY = -103;
+
+    /** The producer is unusable: see {@link #failure}. */
+    public static final long FAILED = -104;
+
+    private final String name;
+    private final long instance;
+    private final ProducerOptions options;
+    private final AtomicLong lastNumber = new AtomicLong();
+    private volatile long epoch;
+    private volatile long epochStart;
+    private volatile SynodException failure;
+    /** Null until the first session has opened. */
+    private RecentSequences recent;
+    private boolean hasHistory;
+
+    /**
+     * Creates a producer that has no session yet.
+     *
+     * @param instance a random number, different for each producer.
+     */
+    public ProducerCore(final String name, final ProducerOptions options, final long instance)
+    {
+        this.name = name;
+        this.options = options;
+        this.instance = instance;
+        epoch = options.epoch().orElse(1);
+    }
+
+    public String name()
+    {
+        return name;
+    }
+
+    /** For any thread, as are the next three methods. */
+    public long epoch()
+    {
+        return epoch;
+    }
+
+    public long epochStart()
+    {
+        return epochStart;
+    }
+
+    public long lastNumber()
+    {
+        return lastNumber.get();
+    }
+
+    /** Why the producer is unusable; null while it is usable. */
+    public SynodException failure()
+    {
+        return failure;
+    }
+
+    /** Whether a session has opened, so that the epoch and the last number are known. */
+    public boolean hasOpened()
+    {
+        return recent != null;
+    }
+
+    /** The sequence of the first of some stored commands with consecutive sequences; 0 if it is forgotten. */
+    public long sequenceOf(final long firstNumber, final int count)
+    {
+        // The log may remember only the end of a long atomic append.
+        final long last = recent.sequenceOf(firstNumber + count - 1);
+        return last == RecentSequences.UNKNOWN ? last : last - count + 1;
+    }
+
+    ProducerClaim claim()
+    {
+        final ProducerClaim.Mode mode = hasOpened() ? ProducerClaim.Mode.RESUME :
+            options.epoch().isPresent() ? ProducerClaim.Mode.TAKE_OVER : ProducerClaim.Mode.NEXT;
+        return new ProducerClaim(name, mode, epoch, instance, options.startAfter(), options.expiry().toNanos());
+    }
+
+    /**
+     * Judges an append while a session is open.
+     *
+     * @param inFlight the number of commands that wait for their acknowledgement.
+     * @return 0 if it has the next numbers; or a code of this class; or {@link Appender#BACK_PRESSURED} for a duplicate
+     *         of commands that are still in flight.
+     */
+    long judge(final long firstNumber, final int count, final int inFlight)
+    {
+        final long next = recent.lastNumber() + inFlight + 1;
+        if (firstNumber > next)
+        {
+            return hasHistory ? OUT_OF_ORDER : NO_HISTORY;
+        }
+        hasHistory = true;
+        if (firstNumber == next)
+        {
+            return 0;
+        }
+        final long last = firstNumber + count - 1;
+        return last >= next ? OUT_OF_ORDER : last > recent.lastNumber() ? Appender.BACK_PRESSURED : DUPLICATE;
+    }
+
+    void onAcknowledged(final long sequence)
+    {
+        recent.add(sequence);
+        lastNumber.setRelease(recent.lastNumber());
+    }
+
+    /** Takes the state in which a session starts. */
+    void onOpened(final ProducerState state)
+    {
+        if (state.lastNumber() < lastNumber())
+        {
+            fail(Reason.CLUSTER_REPLACED, "was acknowledged up to number " + lastNumber() + ", but the log ends with " +
+                "its number " + state.lastNumber() + ", as after a restore from a backup: open the name again, and " +
+                "resend the commands after lastNumber()");
+            return;
+        }
+        recent = state.recent().copy();
+        hasHistory |= state.lastNumber() > 0;
+        epochStart = state.epochStart();
+        lastNumber.setRelease(state.lastNumber());
+    }
+
+    /**
+     * Takes a leader's rejection of the claim.
+     *
+     * @param code         of {@link Proposal}.
+     * @param currentEpoch the name's epoch, if the claim's is stale.
+     * @param wasReplaced  whether this client has seen the cluster be replaced.
+     * @return true if the claim has changed, and must be sent as a new request.
+     */
+    boolean onRejected(final long code, final long currentEpoch, final boolean wasReplaced)
+    {
+        final boolean isLost = code == Proposal.STALE_EPOCH || code == Proposal.PRODUCER_UNKNOWN;
+        if (code == Proposal.STALE_EPOCH && claim().mode() == ProducerClaim.Mode.NEXT)
+        {
+            epoch = Math.max(epoch, currentEpoch) + 1;
+            return true;
+        }
+        if (isLost && wasReplaced && hasOpened())
+        {
+            fail(Reason.CLUSTER_REPLACED, "was opened in a cluster that has been replaced, perhaps by a restore from " +
+                "a backup: open the name again, and resend the commands after lastNumber()");
+        }
+        else if (code == Proposal.STALE_EPOCH)
+        {
+            fail(Reason.PRODUCER_FENCED, "with epoch " + epoch + " is fenced, because another producer has opened " +
+                "the name with epoch " + currentEpoch + ": stop this one, or give each instance its own name");
+        }
+        else if (code == Proposal.PRODUCER_UNKNOWN)
+        {
+            fail(Reason.PRODUCER_EXPIRED, "is no longer known to the log: it was unused for " + options.expiry() +
+                ", or a restore has lost it. Open the name again with ProducerOptions.withStartAfter");
+        }
+        else
+        {
+            onObstacle(code);
+        }
+        return false;
+    }
+
+    /** The other codes, such as that of a full disk, are temporary. */
+    private void onObstacle(final long code)
+    {
+        if (code == Proposal.NOT_OWNER)
+        {
+            fail(Reason.NOT_PERMITTED, "belongs to another client: choose another name, or use its credentials");
+        }
+        else if (code == Proposal.PRODUCER_LIMIT)
+        {
+            fail(Reason.LIMIT_REACHED, "cannot be opened, because the log already has " + ProducerTable.MAX_PRODUCERS +
+                " producers: reuse a name, or wait until one expires (ProducerOptions.withExpiry)");
+        }
+        else if (code == Proposal.OLDER_MEMBER)
+        {
+            fail(Reason.UNSUPPORTED, "cannot be opened, because a member runs a release before 0.2.0, or has been " +
+                "unreachable since the leader started: upgrade or start it ('synod status' shows the releases)");
+        }
+    }
+
+    private void fail(final Reason reason, final String message)
+    {
+        failure = new SynodException(reason, "producer '" + name + "' " + message);
+    }
+
+    /** The exception for an append that got {@link #OUT_OF_ORDER}, {@link #NO_HISTORY} or {@link #FAILED}. */
+    public SynodException explain(final long code, final long firstNumber, final int count, final int inFlight)
+    {
+        if (code == FAILED)
+        {
+            return failure;
+        }
+        final String rejected = "producer '" + name + "' cannot append " +
+            (count == 1 ? "number " + firstNumber : "numbers " + firstNumber + " to " + (firstNumber + count - 1));
+        return code == NO_HISTORY ?
+            new SynodException(Reason.PRODUCER_EXPIRED, rejected + ", because the log knows no earlier number of " +
+                "it: the name is new, or has expired. Start at 1, or open it with ProducerOptions.withStartAfter") :
+            new SynodException(Reason.OUT_OF_ORDER, rejected + ", because its next number is " +
+                (lastNumber() + inFlight + 1) + ": continue with that one");
+    }
+}
