@@ -42,8 +42,8 @@ final class AnswersCommand extends SynodCommand
 
     @Option(
         names = "--kinds", split = ",",
-        description = "Requests to measure: append, submit, query-linearizable, query-local, polled-append, " +
-        "polled-query-linearizable, polled-query-local (default: all).")
+        description = "Requests to measure: append, produce (append with a stable identity), submit, " +
+        "query-linearizable, query-local, polled-append, polled-query-linearizable, polled-query-local (default: all).")
     private List<String> kinds;
 
     @Override

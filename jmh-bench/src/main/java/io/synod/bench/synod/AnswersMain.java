@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 import io.synod.Consistency;
+import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.bench.load.RunSpec;
 import io.synod.node.ClientConfig;
@@ -33,7 +34,7 @@ public final class AnswersMain
 
     /** All kinds, in the order in which they are measured. */
     public static final List<String> KINDS = List.of(
-        "append", "submit", "query-linearizable", "query-local",
+        "append", "produce", "submit", "query-linearizable", "query-local",
         "polled-append", "polled-query-linearizable", "polled-query-local");
 
     /** Kinds for members that host a store, beside the one that any log has. */
@@ -65,6 +66,27 @@ public final class AnswersMain
         {
             next = (next + 1) % locks.size();
             return locks.get(next).acquireAsync().thenCompose(HeldLock::release);
+        }
+    }
+
+    /** Appends through a producer with a stable identity. */
+    private static final class Producing implements Requests.Sender
+    {
+        private final LogProducer producer;
+        private final byte[] command;
+        private long number;
+
+        private Producing(final LogProducer producer, final byte[] command)
+        {
+            this.producer = producer;
+            this.command = command;
+            number = producer.lastNumber();
+        }
+
+        @Override
+        public CompletableFuture<?> send() throws InterruptedException
+        {
+            return producer.append(++number, command);
         }
     }
 
@@ -141,6 +163,7 @@ public final class AnswersMain
         return switch (kind)
         {
             case "append" -> new Requests.OfFutures(() -> log.append(text));
+            case "produce" -> new Requests.OfFutures(new Producing(log.openProducer("bench").join(), text));
             case "submit" -> new Requests.OfFutures(() -> log.submit(text));
             case "query-linearizable" -> new Requests.OfFutures(() -> log.query(text, Consistency.LINEARIZABLE));
             case "query-local" -> new Requests.OfFutures(() -> log.query(text, Consistency.LOCAL));
