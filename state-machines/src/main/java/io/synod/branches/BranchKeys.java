@@ -75,7 +75,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/relay/" + log;
     }
 
-    /** The prefix of all that recovery must read at one revision. */
+    /** The prefix of all keys that recovery must read at one revision. */
     public String table()
     {
         return ROOT + application + "/tx/";

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** A command or query without the name before it. A flyweight. */
+/** A flyweight over a command or query that hides its name prefix. */
 final class Addressed implements ReplicatedStateMachine.Command, ReplicatedStateMachine.Query
 {
     private long sequence;

@@ -4,7 +4,7 @@ package io.synod.machines;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A command or query with the name of its machine before it. The buffer is reused. */
+/** Prefixes commands and queries with a state machine's name, in a reused buffer. */
 final class AddressedText
 {
     private static final int INITIAL_ROOM = 256;
@@ -18,7 +18,7 @@ final class AddressedText
         name.putPrefix(buffer, 0);
     }
 
-    /** Copies a text behind the name. The whole has {@link MachineName#PREFIX_LENGTH} bytes more. */
+    /** Copies the bytes after the name. The result is {@link MachineName#PREFIX_LENGTH} bytes longer. */
     DirectBuffer of(final DirectBuffer text, final int offset, final int length)
     {
         final int whole = MachineName.PREFIX_LENGTH + length;

@@ -10,7 +10,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 
-/** One of the state machines, with what is kept beside its state. */
+/** A named state machine with its timers and bookkeeping. */
 final class HostedMachine
 {
     private static final long HASH = 0x9E3779B97F4A7C15L;
@@ -21,13 +21,13 @@ final class HostedMachine
     final MachineName name;
     private final ReplicatedStateMachine machine;
     private MachineTimers timers;
-    /** Whether it has had a command or timer, or may be half restored. */
+    /** Whether it has had a command or timer, or may be partly restored. */
     private volatile boolean isUsed;
-    /** The last command was its own, or a timer of it was called between that one and the one before. */
+    /** Whether the log's last command was for this machine, or one of its timers fired since the command before. */
     private boolean isChangedLast;
-    /** A timer of it was called behind the last command. */
+    /** Whether one of its timers fired after the log's last command. */
     private boolean isChangedSince;
-    /** Replicated time of the last restore from a backup that it is still to be told of; 0 if there is none. */
+    /** The replicated time of a restore from a backup that this machine has yet to be notified of; 0 if none. */
     private long restoredNs;
 
     HostedMachine(final MachineName name, final ReplicatedStateMachine machine)
@@ -36,7 +36,7 @@ final class HostedMachine
         this.machine = machine;
     }
 
-    /** Tells its timers from those of the others. */
+    /** The number that distinguishes this machine's timers from other machines' timers. */
     int number()
     {
         return (int)(name.key * HASH >>> 32);
@@ -63,8 +63,8 @@ final class HostedMachine
     }
 
     /**
-     * The cluster was restored from a backup. A machine without commands is told before its first one: it may be one
-     * that some members do not have yet.
+     * Called after a restore from a backup. An unused machine is notified only just before its first command, because
+     * some members may not have it yet.
      */
     void onRestored(final long timeNs)
     {
@@ -90,7 +90,7 @@ final class HostedMachine
         }
     }
 
-    /** Asked by other threads, too. */
+    /** Any thread may call this. */
     boolean isUsed()
     {
         return isUsed;
@@ -111,7 +111,7 @@ final class HostedMachine
         machine.onQuery(query, reply);
     }
 
-    /** False if the timer is not its own. */
+    /** Returns false if the timer belongs to another machine. */
     boolean onTimer(final long logTimerId, final long timeNs)
     {
         if (!timers.has(logTimerId))
@@ -124,20 +124,20 @@ final class HostedMachine
         return true;
     }
 
-    /** 0 if nothing has changed since the command before the last one. */
+    /** Returns 0 if this machine has not changed since the log's second-to-last command. */
     long digest()
     {
         return isChangedLast || isChangedSince ? (machine.digest() ^ name.key) * HASH : 0;
     }
 
-    /** What it shows, below its name. */
+    /** Returns the machine's status tables, with its name before each title. */
     List<StateTable> tables()
     {
         return machine.tables().stream().map(table ->
             new StateTable(name + ": " + table.title(), table.columns(), table.rows(), table.note())).toList();
     }
 
-    /** Null if it takes no snapshots. */
+    /** Returns null if the machine does not support snapshots. */
     MachinePart snapshot()
     {
         final ReplicatedStateMachine.Snapshot snapshot = machine.snapshot();
@@ -150,7 +150,7 @@ final class HostedMachine
         return new MachinePart(name.key, marks, timers.copy(), snapshot);
     }
 
-    /** A snapshot that cannot be restored is worth nothing, and the log would be cut behind it. */
+    /** Rejects a machine that cannot restore its snapshots, because the log would be truncated up to them. */
     void checkRestores()
     {
         try
@@ -190,7 +190,7 @@ final class HostedMachine
         isChangedSince = (marks & CHANGED_SINCE) != 0;
     }
 
-    /** A snapshot knows nothing of this machine: it is from a release without it. */
+    /** Handles a snapshot that has no part for this machine, because it comes from a release without it. */
     void restoreNothing(final long lastRestoredNs) throws IOException
     {
         if (isUsed)

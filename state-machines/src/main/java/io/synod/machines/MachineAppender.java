@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.AckHandler;
 import io.synod.Appender;
 
-/** Puts the name of a machine before each command. */
+/** Prefixes each command with a state machine's name. */
 final class MachineAppender implements Appender
 {
     private final Appender appender;

@@ -49,7 +49,7 @@ public final class MachineName
         return buffer.getLong(offset, ByteOrder.BIG_ENDIAN);
     }
 
-    /** What a prefix says, also if it is nobody's name. */
+    /** Formats a prefix for error messages, even if it is not a valid name. */
     static String textOf(final long key)
     {
         final byte[] prefix = new byte[PREFIX_LENGTH];

@@ -7,8 +7,8 @@ import java.io.IOException;
 
 import io.synod.ReplicatedStateMachine;
 
-/** What one machine adds to a snapshot. */
-@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+/** One machine's part of a snapshot. */
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record MachinePart(long key, int marks, long[] timers, ReplicatedStateMachine.Snapshot snapshot)
 {
     void writeTo(final DataOutputStream out) throws IOException
@@ -35,7 +35,7 @@ record MachinePart(long key, int marks, long[] timers, ReplicatedStateMachine.Sn
         snapshot.close();
     }
 
-    /** Passes over a part whose machine is gone. */
+    /** Skips the part of a machine that has been removed. */
     static void skip(final DataInputStream in) throws IOException
     {
         in.skipNBytes(1);

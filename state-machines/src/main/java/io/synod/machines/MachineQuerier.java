@@ -9,7 +9,7 @@ import io.synod.Consistency;
 import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 
-/** Puts the name of a machine before each query. */
+/** Prefixes each query with a state machine's name. */
 final class MachineQuerier implements Querier
 {
     private final Querier querier;

@@ -10,10 +10,10 @@ import org.agrona.collections.Long2LongHashMap;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The timers of one machine. Another one may use the same ids, so the log's have others: a number of the machine in the
- * upper half, and the lowest free place of this table in the lower half. They depend on this machine alone, so they are
- * the same on members of a release with more machines, or fewer. Allocates only when more timers are set than ever
- * before.
+ * Maps one machine's timer ids to the log's timer ids, because machines may use the same ids. A log timer id has the
+ * machine's number in its upper half, and the lowest free place (index) of this table in its lower half. The ids depend
+ * on this machine alone, so they are the same on members that host more or fewer machines. Allocates only when more
+ * timers are set than ever before.
  */
 final class MachineTimers implements ReplicatedStateMachine.Timers
 {
@@ -31,7 +31,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     private final ReplicatedStateMachine.Timers timers;
     private final int machineNumber;
     private final Long2LongHashMap placeById = new Long2LongHashMap(NONE);
-    /** Sparse, so that a snapshot costs memory for its timers only, whatever places it names. */
+    /** Sparse, so that loading a snapshot allocates only for its timers, however high their places are. */
     private final Int2ObjectHashMap<Page> pages = new Int2ObjectHashMap<>();
     /** No place below this one is free. */
     private int firstFree;
@@ -104,7 +104,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return pages.get(place / PAGE_LENGTH).ids[place % PAGE_LENGTH];
     }
 
-    /** A timer of the log is due: it is not set any more. Returns the id that the machine knows. */
+    /** Frees the place of a log timer that has fired, and returns the machine's id for it. */
     long take(final long logTimerId)
     {
         final int place = (int)logTimerId;
@@ -132,7 +132,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         firstFree = Math.min(firstFree, place);
     }
 
-    /** Place and id of each timer. */
+    /** Returns the place and id of each timer, in pairs. */
     long[] copy()
     {
         final long[] copy = new long[2 * placeById.size()];
@@ -149,7 +149,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return copy;
     }
 
-    /** Forgets all timers. Those of the log are replaced by Synod. */
+    /** Forgets all timers. Synod replaces the log's timers itself. */
     void clear()
     {
         placeById.clear();
@@ -157,7 +157,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         firstFree = 0;
     }
 
-    /** Puts the timers of a copy in the place of all others. */
+    /** Replaces all timers with the pairs that {@link #copy} returned. */
     void restore(final DataInput in, final int count) throws IOException
     {
         clear();

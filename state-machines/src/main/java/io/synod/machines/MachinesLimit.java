@@ -11,19 +11,19 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.Caller;
 import io.synod.StateLimit;
 
-/** The limits of several state machines, each for its own commands. They share the heap. */
+/** Combines the limits of several state machines that share the heap. Each checks its own machine's commands. */
 final class MachinesLimit implements StateLimit
 {
     private static final long NO_OUTSIDE = -1;
 
-    /** For all commands that begin with no name; null if none is. */
+    /** The limit for commands without a name prefix; null if none. */
     private final StateLimit main;
     private final HostedMachine[] machines;
     private final StateLimit[] all;
-    /** Whether each may take what the others leave. Else each has an equal part. */
+    /** Whether each machine may use the heap that the others leave. Otherwise each gets an equal part. */
     private boolean isCommon;
 
-    /** What the machines beside these take, if these are themselves one machine among several. */
+    /** If this group is itself nested among other machines, the heap that those machines use. */
     private volatile long outsideBytes = NO_OUTSIDE;
 
     MachinesLimit(final StateLimit main, final HostedMachine... machines)
@@ -91,7 +91,7 @@ final class MachinesLimit implements StateLimit
         }
     }
 
-    /** Lets a limit know how much heap the other machines take. */
+    /** Updates a limit with the heap that the other machines use, and returns it. */
     private StateLimit upToDate(final StateLimit limit)
     {
         if (isCommon && (all.length > 1 || outsideBytes != NO_OUTSIDE))
@@ -106,7 +106,7 @@ final class MachinesLimit implements StateLimit
         return limit;
     }
 
-    /** Null if it is for no machine with a name. */
+    /** Returns the named machine that a request addresses, or null. */
     private HostedMachine find(final DirectBuffer buffer, final int offset, final int length)
     {
         final long key = length < MachineName.PREFIX_LENGTH ? 0 : MachineName.keyAt(buffer, offset);
@@ -191,7 +191,7 @@ final class MachinesLimit implements StateLimit
         return new UnsafeBuffer(name.address(bytes));
     }
 
-    /** A machine without commands gets none from here: it may be one that some members do not have yet. */
+    /** Never issues a command for an unused machine, because some members may not have it yet. */
     @Override
     public byte[] ownCommand()
     {

@@ -11,12 +11,12 @@ import java.util.List;
 
 import io.synod.ReplicatedStateMachine;
 
-/** The snapshots of all machines, one behind the other. */
+/** The concatenated snapshots of all machines. */
 final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
 {
     /** "SYNODSM" and the version. */
     private static final long FIRST_FORMAT = 0x53594e4f44534d01L;
-    /** With the time at which the cluster was restored from a backup. */
+    /** Adds the time at which the cluster was restored from a backup. */
     private static final long FORMAT = 0x53594e4f44534d02L;
 
     private final List<MachinePart> parts = new ArrayList<>();
@@ -28,13 +28,13 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
         this.restoredNs = restoredNs;
     }
 
-    /** What machines write that have had no command. */
+    /** Returns a snapshot without any parts, which stands for unused machines. */
     static byte[] ofNothing()
     {
         return ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(FIRST_FORMAT).putInt(0).array();
     }
 
-    /** Null if one of them takes no snapshots: all depend on the log then. */
+    /** Returns null if any machine does not support snapshots. All machines then depend on the log. */
     static MachinesSnapshot take(final HostedMachine[] machines, final long restoredNs)
     {
         final MachinesSnapshot taken = new MachinesSnapshot(restoredNs);
@@ -79,7 +79,7 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
         data.flush();
     }
 
-    /** Reads the beginning, and returns when the cluster was restored from a backup; 0 if it never was. */
+    /** Reads the header, and returns when the cluster was restored from a backup; 0 if never. */
     static long readHead(final DataInputStream in) throws IOException
     {
         final long format = in.readLong();
@@ -98,7 +98,7 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
         return parts.stream().allMatch(MachinePart::isFrozen);
     }
 
-    /** Closes each, also if another one throws an exception. */
+    /** Closes every part, even if one throws. */
     @Override
     public void close()
     {

@@ -37,7 +37,7 @@ public final class MainMachine implements ReplicatedStateMachine
 
     private final ReplicatedStateMachine main;
     private final StateMachines others = new StateMachines();
-    /** Whether another one than the main machine has had a command, or may have had one that was lost. */
+    /** Whether a named machine has had a command, or may have had one that a restore lost. */
     private boolean hasOthers;
 
     public MainMachine(final ReplicatedStateMachine main)

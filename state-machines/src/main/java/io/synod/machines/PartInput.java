@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** Reads what a {@link PartOutput} has written, and ends where it ended. */
+/** Reads one part that a {@link PartOutput} wrote, and reports end of stream at its end. */
 final class PartInput extends InputStream
 {
-    /** The smallest buffer that streams of the JDK read into. */
+    /** The smallest read buffer that the JDK's streams use. */
     private static final int SMALLEST_BUFFER = 512;
 
     private final DataInputStream in;
@@ -74,8 +74,8 @@ final class PartInput extends InputStream
     }
 
     /**
-     * Skips to the end, and returns whether the machine has left something unread. One that reads through a buffer of
-     * its own may leave less than that buffer holds, as {@link java.util.zip.GZIPInputStream} does with its checksum.
+     * Skips to the end, and returns whether the machine left data unread. A machine that reads through a buffer may
+     * leave less than one buffer unread, as {@link java.util.zip.GZIPInputStream} does with its checksum.
      */
     boolean skipRest() throws IOException
     {

@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import java.util.Objects;
 
 /**
- * Writes one machine's part of a snapshot, whose length is not known before: in chunks with their length before them,
- * all full but the last, and a 0 at the end. So the same bytes look the same, in whatever pieces they are written.
+ * Writes one machine's part of a snapshot, whose length is not known in advance, as length-prefixed chunks followed by
+ * a 0. All chunks but the last are full, so the output does not depend on how the writes were split.
  */
 final class PartOutput extends OutputStream
 {
@@ -58,7 +58,7 @@ final class PartOutput extends OutputStream
         length = 0;
     }
 
-    /** The machine has written all. */
+    /** Writes the last chunk and the terminator. */
     void finish() throws IOException
     {
         if (length > 0)

@@ -48,7 +48,7 @@ public final class StateMachines implements ReplicatedStateMachine
     private final Long2ObjectHashMap<HostedMachine> byKey = new Long2ObjectHashMap<>();
     private final Addressed addressed = new Addressed();
     private MachinesLimit limit;
-    /** In the order of their names, whatever the order in which they were added. */
+    /** Sorted by name, regardless of the order in which they were added. */
     private HostedMachine[] machines = {};
     private boolean isStarted;
     /** Replicated time of the last restore from a backup; 0 if there was none. */
@@ -126,7 +126,7 @@ public final class StateMachines implements ReplicatedStateMachine
         return limitBeside(null);
     }
 
-    /** The limit of all, and of a machine that gets what is for none of them; null if there is none, or it has none. */
+    /** Returns the combined limit. {@code main} checks the requests without a name prefix, and may be null. */
     StateLimit limitBeside(final StateLimit main)
     {
         if (limit == null)
@@ -136,7 +136,7 @@ public final class StateMachines implements ReplicatedStateMachine
         return limit;
     }
 
-    /** Whether a command or query begins with the name of one of them. */
+    /** Whether a command or query begins with the name of a hosted machine. */
     boolean isFor(final DirectBuffer buffer, final int offset, final int length)
     {
         return find(buffer, offset, length) != null;
@@ -166,7 +166,7 @@ public final class StateMachines implements ReplicatedStateMachine
                 return;
             }
         }
-        // Whose it was, that machine is no longer here.
+        // The timer belongs to a machine that has been removed.
     }
 
     @Override

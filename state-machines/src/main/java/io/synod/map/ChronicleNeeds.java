@@ -7,7 +7,7 @@ import java.util.List;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** What Chronicle Map needs, and says only by errors that name something else. */
+/** Checks Chronicle Map's prerequisites, because its own errors for missing ones are misleading. */
 final class ChronicleNeeds
 {
     private static final String MAP = "net.openhft.chronicle.map.ChronicleMap";

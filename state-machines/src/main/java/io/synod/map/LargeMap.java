@@ -268,7 +268,7 @@ public final class LargeMap
         return ByteBuffer.wrap(answer);
     }
 
-    /** Reads the first byte of an answer. */
+    /** Reads the status byte of a response, and throws if it is an error. */
     private static boolean readIsDone(final ByteBuffer answer)
     {
         return switch (answer.get())

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.map;
 
-/** What clients refuse to send, and members to do. Null stands for no problem. */
+/** Validation shared by clients and members. Each method returns an error message, or null if all is well. */
 final class MapLimits
 {
     private MapLimits()
     {
     }
 
-    /** A value may be null: then the key is removed. */
+    /** A null value means that the key is removed. */
     static String problemOf(final byte[] key, final byte[] value)
     {
         if (key == null || key.length == 0 || key.length > LargeMap.MAX_KEY_LENGTH)

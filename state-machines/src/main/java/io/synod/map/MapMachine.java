@@ -54,7 +54,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
 
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private Table table;
-    /** A part of the state: if members had their own, they would refuse different commands. */
+    /** Part of the replicated state: with different limits, members would refuse different commands. */
     private long limit;
     private long entries;
     private long bytes;
@@ -112,7 +112,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
             "the bytes begin with a name, and the members host this map alone: use the log without MachineLog");
     }
 
-    /** Reads all of a command before it changes anything. */
+    /** Decodes the whole command before it changes anything. */
     private byte[] apply(final ByteBuffer in)
     {
         final int kind = in.get();
@@ -151,7 +151,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         return Message.ofNumbers(Message.DONE, found);
     }
 
-    /** Whatever makes no entry longer fits always, so that a full map can be used and emptied. */
+    /** A change that makes no entry longer always fits, so that a full map can still be used and emptied. */
     private boolean fits(final List<byte[]> fields)
     {
         long upperBound = 0;
@@ -209,7 +209,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         return Message.ofNumbers(Message.DONE);
     }
 
-    /** Sets or removes a key, and tells whether it was there. */
+    /** Sets or removes a key, and returns whether it existed. */
     private boolean put(final byte[] key, final byte[] value)
     {
         final byte[] before = table.put(key, value);
@@ -227,7 +227,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         return before != null;
     }
 
-    /** Lays out the table anew if it needs another number of segments. */
+    /** Sets the limit, and rebuilds the table if it needs a different number of segments. */
     private byte[] resize(final long newLimit)
     {
         final String problem = MapLimits.problemOf(newLimit);
@@ -285,7 +285,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
             throw new IOException("the snapshot has map format " + format +
                 ", from a later release: this release reads format " + TableSnapshot.FORMAT);
         }
-        // First, so that there is memory for one table only.
+        // Close the old table first, so that only one table is in memory.
         table.close();
         limit = data.readLong();
         table = Table.forLimit(limit);

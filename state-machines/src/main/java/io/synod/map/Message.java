@@ -7,28 +7,25 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The bytes of commands, queries and answers. The first says what it is. Then come fields, each behind its length, or
- * numbers.
- */
+/** Encodes commands, queries and responses: a kind byte, followed by length-prefixed fields or by numbers. */
 final class Message
 {
-    /** Command: keys and their new values; null removes a key. Answer: how many of them were there. */
+    /** Command: keys and their new values; null removes a key. Response: how many of the keys existed. */
     static final int SET = 1;
-    /** Command: a key, the value that it must have, and its new one; null if there is none. */
+    /** Command: a key, its expected value and its new value. Null means absent. */
     static final int SWAP = 2;
     /** Command: the new limit. */
     static final int RESIZE = 3;
-    /** Query: a key. Answer: the value as it is. */
+    /** Query: a key. Response: the raw value. */
     static final int GET = 4;
-    /** Query without more. Answer: entries, bytes, and the limit. */
+    /** Query without fields. Response: entries, bytes and the limit. */
     static final int STATUS = 5;
 
-    /** Answers. */
+    /** The first of the response kinds. */
     static final int DONE = 0;
     /** The key had another value, or none. */
     static final int NOT_DONE = 1;
-    /** The rest is a sentence, as of {@link #REFUSED}. */
+    /** Followed by an error message, like {@link #REFUSED}. */
     static final int FULL = 2;
     static final int REFUSED = 3;
 
@@ -71,7 +68,7 @@ final class Message
         return out.array();
     }
 
-    /** The rest is these bytes. */
+    /** Encodes a kind, followed by raw bytes. */
     static byte[] ofBytes(final int kind, final byte[] bytes)
     {
         return ByteBuffer.allocate(1 + bytes.length).put((byte)kind).put(bytes).array();
@@ -82,7 +79,7 @@ final class Message
         return ofBytes(kind, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** All fields that are left. */
+    /** Reads all remaining fields. */
     static List<byte[]> readFields(final ByteBuffer in)
     {
         final List<byte[]> fields = new ArrayList<>();
@@ -98,13 +95,13 @@ final class Message
         return fields;
     }
 
-    /** All that is left. */
+    /** Reads all remaining bytes. */
     static byte[] readBytes(final ByteBuffer in)
     {
         return readBytes(in, in.remaining());
     }
 
-    /** All that is left. */
+    /** Reads all remaining bytes as text. */
     static String readText(final ByteBuffer in)
     {
         return new String(readBytes(in), StandardCharsets.UTF_8);

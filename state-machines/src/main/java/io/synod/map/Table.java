@@ -14,27 +14,27 @@ import net.openhft.chronicle.map.MapEntry;
 import net.openhft.chronicle.map.MapSegmentContext;
 
 /**
- * The entries, in a Chronicle Map. It has segments, each for some of the keys. A segment is one tier of memory; when
- * that is full it gets another one, and is a bit slower.
+ * The entries, in a Chronicle Map. Keys are hashed to segments. A segment starts as one tier of memory; when that is
+ * full it gets another tier, and becomes slightly slower.
  * <p>
- * A snapshot is written segment by segment, while the machine goes on. What it changes in a segment that is not written
- * yet keeps the old value beside the new one ({@link Versions}). So old values are off the heap too, and a command
- * waits for the copy of one segment at most: some 2 ms. It would be simpler to let commands wait until all is written,
- * but that takes a second for each million of entries.
+ * A snapshot is written segment by segment while the machine keeps running. A change to a segment that is not yet
+ * written stores the old value next to the new one ({@link Versions}). Old values are thus off the heap too, and a
+ * command waits for at most one segment to be copied, about 2 ms. Blocking commands for the whole snapshot would be
+ * simpler, but takes a second per million entries.
  */
 final class Table implements AutoCloseable
 {
-    /** Of the map's limit, for each segment. */
+    /** The table has one segment per this many bytes of the map's limit. */
     private static final int SEGMENT_SHARE = 2 << 20;
     private static final int MIN_SEGMENTS = 4;
     private static final int MAX_SEGMENTS = 1 << 16;
-    /** Room for the longest key with two of the longest values. The system gives memory only to what is used of it. */
+    /** Fits the longest key with two of the longest values. The OS commits only the pages that are used. */
     private static final int TIER_LENGTH = 9 << 18;
     private static final int TIER_ENTRIES = 2 << 10;
     private static final int CHUNK_LENGTH = 32;
     /**
-     * As many tiers for each segment as Chronicle Map allows. A full map needs some ten, also if keys are spread badly
-     * and short entries have left gaps that are too small for long ones.
+     * The most tiers per segment that Chronicle Map allows. A full map needs about ten, even with skewed keys and with
+     * fragmentation by short entries.
      */
     private static final double MAX_TIERS = 1_000;
     private static final LongHashFunction HASH = LongHashFunction.xx_r39();
@@ -50,7 +50,7 @@ final class Table implements AutoCloseable
     {
         this.segments = segments;
         firstFrozen = segments;
-        // Closed by the JVM's exit hook, it would fail under the commands that still come.
+        // Skip the JVM exit hook, which would close the map while commands are still being applied.
         map = ChronicleMap.of(byte[].class, byte[].class)
             .entries((long)segments * TIER_ENTRIES)
             .actualSegments(segments)
@@ -62,7 +62,7 @@ final class Table implements AutoCloseable
             .create();
     }
 
-    /** Laid out for a map of this limit, or for a smaller one if the system refuses so much memory. */
+    /** Creates a table sized for this limit, or a smaller one if the OS refuses that much memory. */
     static Table forLimit(final long limit)
     {
         int segments = segmentsFor(limit);
@@ -132,7 +132,7 @@ final class Table implements AutoCloseable
         }
     }
 
-    /** Hands over all keys with their values. */
+    /** Visits all keys with their values. */
     void forEach(final BiConsumer<byte[], byte[]> action)
     {
         for (int segment = 0; segment < segments; segment++)
@@ -159,7 +159,7 @@ final class Table implements AutoCloseable
         return stored;
     }
 
-    /** Begins a snapshot of what is here now. */
+    /** Begins a snapshot of the current contents. */
     synchronized void freeze()
     {
         if (firstFrozen < segments)
@@ -170,8 +170,8 @@ final class Table implements AutoCloseable
     }
 
     /**
-     * Takes the next part of the snapshot: keys and values as they were, in no order; null if there are no more. From
-     * then on that part needs no old values.
+     * Returns the next segment of the snapshot, unordered and as of its start, or null after the last one. Drops that
+     * segment's old values.
      */
     synchronized List<Map.Entry<byte[], byte[]>> thaw()
     {
@@ -197,7 +197,7 @@ final class Table implements AutoCloseable
         return frozen;
     }
 
-    /** Ends a snapshot, whether it has all parts or was given up. */
+    /** Ends a snapshot, whether it was completed or abandoned. */
     void endSnapshot()
     {
         boolean isMore = true;
@@ -218,7 +218,7 @@ final class Table implements AutoCloseable
         }
     }
 
-    /** Gives back the memory, at the end of the snapshot if one is being written. */
+    /** Frees the memory. If a snapshot is being written, that happens when it ends. */
     @Override
     public synchronized void close()
     {

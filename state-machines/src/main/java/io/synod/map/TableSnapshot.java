@@ -36,7 +36,7 @@ final class TableSnapshot implements ReplicatedStateMachine.Snapshot
         data.writeLong(entries);
         for (List<Map.Entry<byte[], byte[]>> part = table.thaw(); part != null; part = table.thaw())
         {
-            // The order in the table depends on what was there before.
+            // Sort, because the order in the table depends on its history.
             part.sort((one, other) -> Arrays.compareUnsigned(one.getKey(), other.getKey()));
             for (final Map.Entry<byte[], byte[]> entry : part)
             {

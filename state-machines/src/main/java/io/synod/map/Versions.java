@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What the table holds for a key: its value. While a snapshot is written that still needs the value that the key had
- * before, it is beside the new one. Null stands for a key that is not there.
+ * Encodes a key's value in the table. While a snapshot still needs the key's earlier (frozen) value, both are stored.
+ * Null stands for a missing key.
  * <pre>
  *   SINGLE  value
  *   CHANGED length of the frozen value, or -1; frozen value; value

@@ -33,8 +33,8 @@ public class Acquirable extends StoreUser
     private final UnaryOperator<List<KeyValue>> awaited;
 
     /**
-     * An exclusive lock. Each waiter puts a key under the prefix. Its value begins with the kind and a blank, and ends
-     * with the label, which is there for people and other processes to read.
+     * An exclusive lock. Each waiter puts a key under the prefix. The value begins with the kind and a space, and ends
+     * with the label, which is for operators and other processes to read.
      */
     Acquirable(final Store store, final String prefix, final String kind, final String label)
     {
@@ -42,8 +42,8 @@ public class Acquirable extends StoreUser
     }
 
     /**
-     * A lock that is not simply exclusive. Of all who came before a waiter, {@code awaited} selects those of whom one
-     * must leave before the waiter can have the lock. If it selects none, the waiter has the lock.
+     * A lock with its own admission rule. From the keys ahead of a waiter, {@code awaited} selects those of which one
+     * must leave before the waiter can acquire the lock. If it selects none, the waiter has the lock.
      */
     Acquirable(
         final Store store,
@@ -182,7 +182,7 @@ public class Acquirable extends StoreUser
         }
     }
 
-    /** Waits again, behind all others, if the lease has ended: the cluster was away for a while. */
+    /** Handles a failed wait. If the lease was lost, as in an outage, rejoins at the end of the queue. */
     final void end(
         final boolean isLeaving, final CompletableFuture<HeldLock> held, final boolean isPatient, final Throwable why)
     {

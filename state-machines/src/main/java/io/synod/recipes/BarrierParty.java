@@ -19,9 +19,9 @@ import io.synod.store.TxnResult;
 import io.synod.store.WatchListener;
 
 /**
- * A program that waits at a barrier: a key attached to a lease. The last party to arrive puts the keys of all parties
- * again, in one revision. So each one sees from its own key that the barrier has opened, and only those that were
- * counted continue.
+ * A party that waits at a barrier, represented by a key with a lease. The last party to arrive rewrites the keys of all
+ * parties in one revision. Each party thus learns from its own key that the barrier has opened, and only the parties
+ * that were counted continue.
  */
 final class BarrierParty extends StoreUser implements WatchListener
 {
@@ -32,9 +32,9 @@ final class BarrierParty extends StoreUser implements WatchListener
     private final CompletableFuture<Long> passed = new CompletableFuture<>();
     /** Null until this party joins. Guarded by this object, like the fields below. */
     private String mine;
-    /** Revision of the store at which the key was there; 0 while this party is still about to join. */
+    /** A revision at which this party's key existed; 0 while the party is still joining. */
     private long joinedAt;
-    /** The lease has ended, and the key with it. */
+    /** Whether the key was deleted because its lease ended. */
     private boolean isGone;
     private boolean isOpening;
 
@@ -92,7 +92,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         isGone = false;
     }
 
-    /** May be called twice: the key is there until {@link #leave}, after which it is not put again. */
+    /** Idempotent. Never puts the key again after {@link #leave}. */
     private synchronized CompletableFuture<TxnResult> put(final String key, final long lease)
     {
         if (passed.isDone())
@@ -120,7 +120,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         keys.close();
         if (mine != null)
         {
-            // If this fails, the key ends with its lease.
+            // If this fails, the key expires with its lease.
             final String key = mine;
             Outcomes.letRun(Outcomes.untilKnown(() -> store.delete(key)));
         }
@@ -147,7 +147,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         }
         else if (change.revision() > keys.readRevision() && !passed.isDone())
         {
-            // This party was not counted. If it is still about to join, it notices by itself.
+            // This party was not counted, and must rejoin. If it is still joining, onJoined does that.
             isGone = true;
             if (joinedAt != 0)
             {
@@ -184,7 +184,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         }
     }
 
-    /** Does nothing if one of them has gone meanwhile. */
+    /** Opens the barrier, unless one of the parties has left meanwhile. */
     private void open(final List<KeyValue> waiting)
     {
         isOpening = true;
@@ -204,7 +204,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         }
         else if (thrown != null || !done.succeeded())
         {
-            // This one may have come back meanwhile, and be the last one again.
+            // The parties may have changed meanwhile, and this one may be the last again.
             look();
         }
     }

@@ -4,7 +4,7 @@ package io.synod.recipes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The threads that a recipe has sent into the user's code. They must not wait for that code to return. */
+/** Tracks the threads that are running a recipe's callbacks, which must not wait for those callbacks to return. */
 final class Callers
 {
     private final Set<Thread> inside = ConcurrentHashMap.newKeySet();
@@ -23,7 +23,7 @@ final class Callers
         }
     }
 
-    /** Whether the caller is one of them. */
+    /** Whether the current thread is inside a callback. */
     boolean isInside()
     {
         return inside.contains(Thread.currentThread());

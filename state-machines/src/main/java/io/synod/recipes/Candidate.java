@@ -23,12 +23,12 @@ public final class Candidate implements AutoCloseable
     private final Acquirable lock;
     private final ElectionListener listener;
     private final Callers callers = new Callers();
-    /** Calls of the listener, one after the other. */
+    /** The chain of listener calls, which run one at a time. */
     private CompletableFuture<Void> calls = CompletableFuture.completedFuture(null);
-    /** Done when the listener has heard of the end of the last leadership. */
+    /** Completes when the listener has been notified of the end of the last leadership. */
     private CompletableFuture<Void> heard = calls;
     private CompletableFuture<HeldLock> next;
-    /** Done when this candidate has seen what came of {@link #next}. */
+    /** Completes when this candidate has handled the outcome of {@link #next}. */
     private CompletableFuture<Void> nextSeen;
     private boolean isClosed;
     /** How many attempts in a row have failed with {@link Reason#CLUSTER_REPLACED}. */
@@ -85,7 +85,7 @@ public final class Candidate implements AutoCloseable
         return reason == Reason.NO_SUCH_LOG || replacements > MAX_REPLACEMENTS;
     }
 
-    /** Lets others lead first, and does not try too often. */
+    /** Stands for election again after a pause, which lets others lead first and limits the retry rate. */
     private synchronized void runLater()
     {
         if (!isClosed)
@@ -141,7 +141,7 @@ public final class Candidate implements AutoCloseable
         catch (final Throwable ex)
         {
             onFailure();
-            // A program that cannot lead must let others lead.
+            // A process that cannot lead must let others lead.
             Outcomes.letRun(leadership.release());
             throw ex;
         }
@@ -177,13 +177,13 @@ public final class Candidate implements AutoCloseable
             last = next;
             seen = nextSeen;
         }
-        // The leadership may have come at this very moment. Then the listener hears of it first, and of its end.
+        // The election may have just been won. The listener then gets onElected, followed by onLost.
         final boolean isElected = last != null && !last.cancel(false) && !last.isCompletedExceptionally();
         return isElected ? seen.thenCompose(nothing -> last.join().release(this::calls)) :
             CompletableFuture.completedFuture(null);
     }
 
-    /** As {@link #leave}, but also if the lease was lost, this is done only when the listener has heard of the end. */
+    /** Like {@link #leave}, but also waits for the listener's {@code onLost} call if the lease was lost. */
     CompletableFuture<Void> leaveInOrder()
     {
         return leave().thenCompose(nothing -> heard());

@@ -17,7 +17,7 @@ public final class ClaimedElement implements AutoCloseable
     private final KeyValue element;
     private final String claim;
     private final OwnKey own;
-    /** Whether it was done before it was given back; null before both. */
+    /** True if the element was marked done, false if it was released, and null before either. */
     private final AtomicReference<Boolean> isDone = new AtomicReference<>();
 
     ClaimedElement(final KeyValue element, final String claim, final OwnKey own)
@@ -87,7 +87,7 @@ public final class ClaimedElement implements AutoCloseable
     {
         return end(false).thenAccept(wasThere ->
         {
-            // If it was lost before, others can get it too.
+            // If the claim was already lost, others can get the element too.
         });
     }
 

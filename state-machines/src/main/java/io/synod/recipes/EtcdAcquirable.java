@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.store.HeldLease;
 import io.synod.store.Store;
 
-/** A lock that is shared with etcd's clients: {@link EtcdLock} and {@link EtcdElection}. */
+/** A lock that is shared with etcd clients: {@link EtcdLock} and {@link EtcdElection}. */
 final class EtcdAcquirable extends Acquirable
 {
     private final byte[] value;

@@ -18,9 +18,8 @@ import io.synod.store.Txn;
 import io.synod.store.Watch;
 
 /**
- * Waits for a lock as etcd's clients do: with a key whose name ends with the id of its lease. The key that was created
- * first has the lock. Nothing but the lease tells waiters apart, so each has a lease of its own, and ends it when it
- * leaves.
+ * Waits for a lock as etcd clients do, with a key that ends with its lease id. The oldest key holds the lock. Only the
+ * lease distinguishes waiters, so each has a dedicated lease, which it revokes when it leaves.
  */
 final class EtcdWaiter extends StoreUser implements Turn
 {
@@ -42,12 +41,12 @@ final class EtcdWaiter extends StoreUser implements Turn
     }
 
     /**
-     * Puts the key with this value and waits for the lock; for other waiters only if {@code isPatient}. Fails with a
+     * Puts the key and acquires the lock, queueing after other waiters only if {@code isPatient}. Fails with a
      * {@link LostLockException} if it does not get the lock.
      */
     CompletableFuture<Void> join(final byte[] value, final boolean isPatient)
     {
-        // Nobody else makes this key, so it does no harm to put it twice.
+        // No other waiter uses this key, so putting it twice is harmless.
         return Outcomes.untilKnown(() -> store.commit(Txn.of(Op.put(key, value).withLease(lease))))
             .thenCompose(joined -> awaitTurn(isPatient));
     }
@@ -75,7 +74,7 @@ final class EtcdWaiter extends StoreUser implements Turn
             });
     }
 
-    /** Done when a key was deleted, or this waiter has left. */
+    /** Completes when the other key is deleted, or this waiter has left. */
     private CompletableFuture<Void> awaitEnd(final KeyValue other, final long revision)
     {
         final CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -86,7 +85,7 @@ final class EtcdWaiter extends StoreUser implements Turn
                 gone.complete(null);
             }
         });
-        // If it ends by itself, the keys are read again.
+        // If the watch fails, the keys are read again.
         Outcomes.then(watch.end(), (nothing, thrown) -> gone.complete(null));
         Outcomes.then(over, (nothing, thrown) -> gone.complete(null));
         return gone.whenComplete((nothing, thrown) -> watch.close());
@@ -110,7 +109,7 @@ final class EtcdWaiter extends StoreUser implements Turn
         return over;
     }
 
-    /** The key goes with the lease. */
+    /** Revokes the lease, which deletes the key. */
     @Override
     public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> told)
     {

@@ -17,7 +17,7 @@ final class Freshness implements AutoCloseable
     private final LiveKeys keys;
     private final Runnable onAnswer;
     private final ScheduledFuture<?> checks;
-    /** By the clock of the store. Guarded by this object, like the fields below. */
+    /** On the store's clock. Guarded by this object, like the fields below. */
     private long newestNs;
     /** The store's revision at {@link #askedNs}; 0 once the copy has reached it. */
     private long askedRevision;
@@ -25,7 +25,7 @@ final class Freshness implements AutoCloseable
     private boolean isAsking;
 
     /**
-     * Starts polling. {@code age} is that of the data in use until the keys arrive. {@code onAnswer} is called after
+     * Starts polling. {@code age} is the age of the data in use until the keys arrive. {@code onAnswer} is called after
      * each reply, and may block.
      */
     Freshness(final Store store, final LiveKeys keys, final Duration age, final Runnable onAnswer)
@@ -42,7 +42,7 @@ final class Freshness implements AutoCloseable
     {
         if (keys.readRevision() > 0)
         {
-            // They may have been read after the last check.
+            // The keys may have been read after the last check.
             setNewest(keys.readNs());
         }
         return Duration.ofNanos(store.clock().nanoTime() - newestNs);
@@ -64,7 +64,7 @@ final class Freshness implements AutoCloseable
         }
         catch (final OutOfMemoryError ex)
         {
-            // Thrown on, it would end the timer.
+            // An exception would cancel the timer.
             synchronized (this)
             {
                 isAsking = false;
@@ -103,7 +103,7 @@ final class Freshness implements AutoCloseable
         onAnswer.run();
     }
 
-    /** The copy is as new as the store was when it was asked, if all changes that it had then are here. */
+    /** Once the copy reaches the polled revision, it is known to be current as of the time of that poll. */
     private void confirm()
     {
         if (askedRevision != 0 && keys.revision() >= askedRevision)

@@ -48,7 +48,7 @@ public final class HeldLock implements AutoCloseable
         return turn.leave();
     }
 
-    /** As {@link #release()}, but only after this process has been told that the lock is lost. */
+    /** As {@link #release()}, but passes the lock on only after the future from {@code told} completes. */
     CompletableFuture<Void> release(final Supplier<? extends CompletableFuture<?>> told)
     {
         return turn.leave(told);

@@ -48,7 +48,7 @@ public final class HeldName implements AutoCloseable
     {
         return own.release(Op.delete(key)).thenAccept(wasThere ->
         {
-            // If it was lost before, others can have it too.
+            // If the name was already lost, others can take it too.
         });
     }
 

@@ -9,14 +9,14 @@ import io.synod.store.Store;
 final class KeyPrefixes
 {
     private static final String END = "//";
-    /** Leaves room for what recipes add to a key. */
+    /** Leaves space for the suffixes that recipes add to a key. */
     private static final int MAX_BYTES = Store.MAX_KEY_LENGTH - 128;
 
     private KeyPrefixes()
     {
     }
 
-    /** The prefix that etcd's clients use for a name. As in etcd, those of other names may begin with it. */
+    /** The prefix that etcd clients use for a name. As in etcd, the prefixes of other names may begin with it. */
     static String ofEtcd(final String name)
     {
         checkLength(Objects.requireNonNull(name, "name must not be null"));

@@ -37,20 +37,20 @@ import io.synod.store.Txn;
  */
 public final class LiveConfig extends StoreUser implements AutoCloseable
 {
-    /** Three checks. */
+    /** Three polling intervals. */
     private static final Duration CONNECTED = Duration.ofMillis(3 * Freshness.CHECK_MS);
     /** How often the file's modification time is updated while nothing changes. */
     private static final Duration FILE_INTERVAL = Duration.ofMinutes(1);
 
-    /** Null if there is none. */
+    /** Null if no local copy is kept. */
     private final TextsFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
     /** Guarded by itself; the lock is held while they are called. */
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
-    /** What listeners and the file get. Null as long as nothing is known. Never changed, but replaced. */
+    /** The values for listeners and the file; null until they are known. Replaced, never modified. */
     private volatile Map<String, String> texts;
-    /** What reads return: this process sees its own changes at once. */
+    /** The values for reads, which include this process's own changes immediately. */
     private final OwnTexts own = new OwnTexts();
     /** Guarded by the file, like the next field. */
     private long savedNs;
@@ -94,7 +94,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         return config;
     }
 
-    /** Returns how old the texts of the file are. */
+    /** Loads the file, and returns the age of its values. */
     private Duration load()
     {
         try

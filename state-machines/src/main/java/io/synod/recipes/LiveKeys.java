@@ -47,7 +47,7 @@ public final class LiveKeys implements AutoCloseable
     private final Object calls;
     /** Guarded by this object, like the fields below. */
     private final TreeMap<String, KeyValue> keys = new TreeMap<>();
-    /** What {@link #all} returns; null after a change. */
+    /** The cached result of {@link #all}; null after a change. */
     private SortedMap<String, KeyValue> copy;
     private long revision;
     private long readRevision;
@@ -134,7 +134,7 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** Returns what differs. */
+    /** Replaces all keys, and returns the differences. */
     private synchronized List<Change> replaceAll(final ReadResult found, final long askedNs)
     {
         final Map<String, KeyValue> old = new HashMap<>(keys);
@@ -202,7 +202,7 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** Returns the changes with what was there before; none if they were known. */
+    /** Applies the changes, and returns them with their previous values. Returns none if already applied. */
     private synchronized List<Change> apply(final List<Change> told)
     {
         final List<Change> changes = new ArrayList<>();
@@ -238,13 +238,13 @@ public final class LiveKeys implements AutoCloseable
             Callers.tell(ex);
             if (hearsOfTheEnd())
             {
-                // The listener is told of the end, and can start again.
+                // The listener gets onEnd, and can start again.
                 end(ex);
             }
         }
     }
 
-    /** A lambda cannot be told of the end, so its copy goes on: else it would grow stale unnoticed. */
+    /** Whether the listener overrides {@code onEnd}. If not, the copy must continue, or it would go stale unnoticed. */
     private boolean hearsOfTheEnd()
     {
         try
@@ -271,7 +271,7 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** Returns false if it was stopped before. */
+    /** Returns false if it was already stopped. */
     private boolean stop()
     {
         final Watch last;
@@ -313,7 +313,7 @@ public final class LiveKeys implements AutoCloseable
         return revision;
     }
 
-    /** The listener has heard of all changes up to this one. */
+    /** The listener has received all changes up to this revision. */
     long revision()
     {
         final Watch last;
@@ -326,13 +326,13 @@ public final class LiveKeys implements AutoCloseable
         return last == null ? known : Math.max(known, last.revision());
     }
 
-    /** Revision at which all keys were read: what differed then was not told by a watch. */
+    /** The revision of the last full read. Changes up to it were found by comparison, not reported by a watch. */
     synchronized long readRevision()
     {
         return readRevision;
     }
 
-    /** When that was asked for, by the clock of the store. */
+    /** When the last full read was requested, on the store's clock. */
     synchronized long readNs()
     {
         return readNs;

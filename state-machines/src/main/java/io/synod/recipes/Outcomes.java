@@ -60,7 +60,7 @@ final class Outcomes
     /** Marks a future whose result is not needed, and which may fail. */
     static void letRun(final CompletionStage<?> stage)
     {
-        // It runs already.
+        // The stage is already running.
     }
 
     /** Waits for a result that needs no cleanup. Cancels the future if this thread is interrupted. */
@@ -71,7 +71,7 @@ final class Outcomes
 
     static void forget(final Object result)
     {
-        // There is nothing to give back.
+        // There is nothing to clean up.
     }
 
     /**
@@ -111,13 +111,13 @@ final class Outcomes
         }
     }
 
-    /** As {@link #await(CompletableFuture)}, and cancels it also when the time is over. */
+    /** As {@link #await(CompletableFuture)}, but also cancels the future on timeout. */
     static <T> Optional<T> await(final CompletableFuture<T> future, final Duration timeout) throws InterruptedException
     {
         return await(future, timeout, Outcomes::forget);
     }
 
-    /** As {@link #await(CompletableFuture, Consumer)}, and cancels it also when the time is over. */
+    /** As {@link #await(CompletableFuture, Consumer)}, but also cancels the future on timeout. */
     static <T> Optional<T> await(
         final CompletableFuture<T> future, final Duration timeout, final Consumer<? super T> giveBack)
         throws InterruptedException
@@ -128,7 +128,7 @@ final class Outcomes
         }
         catch (final TimeoutException ex)
         {
-            // It may have come at this very moment.
+            // The result may have just arrived.
             return future.cancel(false) ? Optional.empty() : Optional.of(await(future, giveBack));
         }
         catch (final InterruptedException ex)
@@ -172,7 +172,7 @@ final class Outcomes
         });
     }
 
-    /** Done a little later, so that nothing is tried again too often. Fails if the store was closed. */
+    /** Completes after the retry delay. Fails if the store was closed. */
     static CompletableFuture<Void> pause(final Store store)
     {
         return pause(store, PAUSE_MS);
@@ -193,12 +193,12 @@ final class Outcomes
         }
         catch (final RejectedExecutionException ex)
         {
-            // It was closed at this very moment.
+            // The store was closed concurrently.
         }
         return CompletableFuture.failedFuture(closed());
     }
 
-    /** Does something after a pause, or tells that the store was closed. */
+    /** Runs a task after the retry delay, or calls {@code onClosed} if the store was closed. */
     static void later(final Store store, final Runnable task, final Consumer<Throwable> onClosed)
     {
         then(pause(store), (nothing, closed) ->

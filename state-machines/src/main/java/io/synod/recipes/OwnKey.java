@@ -23,15 +23,15 @@ final class OwnKey
     private final HeldLease lease;
     private final String key;
     private final String value;
-    /** Done as soon as the key is lost or to be given back. Its callbacks must not wait. */
+    /** Completes as soon as the key is lost or its release begins. Callbacks must not block. */
     final CompletableFuture<Void> over = new CompletableFuture<>();
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final AtomicBoolean isReleasing = new AtomicBoolean();
     private final Runnable onLost = this::onLost;
-    /** Guarded by this object. Done when the key was put again, so that it is not released before. */
+    /** Completes when pending re-puts of the key are done; a release waits for it. Guarded by this object. */
     private CompletableFuture<?> putBack = CompletableFuture.completedFuture(null);
 
-    /** The key is there, or was until the lease has ended. */
+    /** The key must already have been put, although its lease may have ended since. */
     OwnKey(final Store store, final HeldLease lease, final String key, final String value)
     {
         this.store = store;
@@ -46,7 +46,7 @@ final class OwnKey
         return !over.isDone() && lease.isHeld();
     }
 
-    /** From now on, puts the key again if somebody deletes it, as long as it is held here. */
+    /** From now on, puts the key again whenever another client deletes it, for as long as it is held. */
     void keep()
     {
         final LiveKeys live = LiveKeys.of(store, KeyRange.of(key), this::onChanges);
@@ -71,8 +71,8 @@ final class OwnKey
     }
 
     /**
-     * Releases the key, once: if it is still there, runs the steps, which must delete it. The future never fails. It
-     * tells whether the steps ran: false if the key was lost, or if that can no longer be known.
+     * Releases the key once: if it still exists, runs the steps, which must delete it. The future never fails. It
+     * yields whether the steps ran: false if the key was lost, or if that can no longer be known.
      */
     CompletableFuture<Boolean> release(final Op... steps)
     {
@@ -95,12 +95,12 @@ final class OwnKey
             }
             else if (thrown != null && lease.isHeld())
             {
-                // The key would stay as long as this process lives.
+                // Retry, or the key would stay for as long as this process lives.
                 Outcomes.later(store, () -> release(txn, isRepeated), closed -> end(false));
             }
             else
             {
-                // If it is not there the second time, and the lease still lives, then the first time has deleted it.
+                // If a retry finds no key although the lease is alive, the earlier attempt deleted it.
                 end(thrown == null && (done.succeeded() || isRepeated && lease.isHeld()));
             }
         });

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Texts as this program sees them: the latest from the cluster, overlaid with its own changes that have not come back
- * yet.
+ * The configuration as this process sees it: the latest values from the cluster, overlaid with its own changes that the
+ * watch has not yet delivered.
  */
 final class OwnTexts
 {
-    /** A text that was set at a revision; null if it was removed. */
+    /** A local change at a revision. The text is null for a removal. */
     private record Own(long revision, String text)
     {
     }
@@ -21,10 +21,10 @@ final class OwnTexts
     private final Map<String, Own> own = new HashMap<>();
     private Map<String, String> told = Map.of();
     private long toldRevision;
-    /** Never changed, but replaced. */
+    /** Replaced, never modified. */
     private volatile Map<String, String> seen = Map.of();
 
-    /** These are all texts of a revision. */
+    /** Sets the cluster's values as of a revision. */
     synchronized void onTold(final Map<String, String> texts, final long revision)
     {
         told = texts;
@@ -33,7 +33,7 @@ final class OwnTexts
         merge();
     }
 
-    /** This program has set a text, or removed it if it is null. */
+    /** Records a change by this process. A null text is a removal. */
     synchronized void onChanged(final String key, final String text, final long revision)
     {
         if (revision > toldRevision && (!own.containsKey(key) || revision > own.get(key).revision()))

@@ -21,16 +21,16 @@ import io.synod.store.StoreException;
 import io.synod.store.Txn;
 
 /**
- * The elements of a queue, and who works on them:
+ * The elements of a queue, and their claims:
  * <pre>
  *   queues/NAME//items/000000000000002a     an element, in the order of these numbers
  *   queues/NAME//claims/000000000000002a    a claim of it, which ends with the lease of the claimer
  * </pre>
- * So a claimed element keeps its place, and is free again as soon as its claim has gone.
+ * A claimed element thus keeps its position, and is available again as soon as its claim is deleted.
  */
 final class QueueElements extends StoreUser
 {
-    /** How many free elements one transaction tries, since others may be quicker: the limit of nesting. */
+    /** How many free elements one transaction tries, in case other consumers are faster. Equals the nesting limit. */
     private static final int MAX_TRIED = 8;
 
     /** The result of one attempt to get an element: empty if none was free at the revision. */
@@ -82,7 +82,7 @@ final class QueueElements extends StoreUser
         });
     }
 
-    /** Takes the first element: in one round, unless others are claimed. */
+    /** Takes the first free element. This needs one round trip if no element is claimed. */
     CompletableFuture<Attempt<KeyValue>> take()
     {
         final Condition isNoneClaimed =
@@ -125,7 +125,7 @@ final class QueueElements extends StoreUser
         return new ClaimedElement(element, claim, new OwnKey(store, lease, claim, value));
     }
 
-    /** The element whose claim has a value; empty if there is none. */
+    /** Finds the element whose claim has this value; empty if there is none. */
     private CompletableFuture<Optional<KeyValue>> claimedWith(final String value)
     {
         return store.list(KeyRange.prefix(claims)).thenCompose(all -> all.stream()
@@ -162,14 +162,14 @@ final class QueueElements extends StoreUser
         return store.commit(txn).thenApply(done -> doneIn(done.succeeded(), done.results()));
     }
 
-    /** Results of the transaction whose conditions held. */
+    /** Returns the results of the nested transaction whose conditions held. */
     private static List<OpResult> doneIn(final boolean succeeded, final List<OpResult> results)
     {
         return succeeded || results.isEmpty() ? results :
             doneIn(results.get(0).succeeded(), results.get(0).results());
     }
 
-    /** How many elements have come, or are free again. */
+    /** Counts the elements that were added or whose claims were released. */
     int countFreed(final List<Change> changes)
     {
         final Set<String> deleted = new HashSet<>();

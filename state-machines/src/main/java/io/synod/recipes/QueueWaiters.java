@@ -21,8 +21,8 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * The callers in this process that wait for an element of a queue. Each element that comes wakes one of them, so that a
- * process asks for it once, however many wait.
+ * The callers in this process that wait for an element of a queue. Each new element wakes one of them, so the process
+ * requests it only once, however many callers wait.
  */
 final class QueueWaiters implements WatchListener
 {
@@ -32,7 +32,7 @@ final class QueueWaiters implements WatchListener
         private final CompletableFuture<T> wanted = new CompletableFuture<>();
         private final Supplier<CompletableFuture<Attempt<T>>> attempt;
         private final Consumer<T> giveBack;
-        /** The time is up: only a reply that is under way is still awaited. */
+        /** The timeout has expired, so only a request in flight is still awaited. */
         private volatile boolean isLastTry;
 
         private Taker(final Supplier<CompletableFuture<Attempt<T>>> attempt, final Consumer<T> giveBack)
@@ -45,7 +45,7 @@ final class QueueWaiters implements WatchListener
         {
             if (wanted.isDone())
             {
-                // It was cancelled when its turn came.
+                // It was cancelled just as it was woken, so wake the next caller.
                 wake(1);
                 return;
             }
@@ -54,7 +54,7 @@ final class QueueWaiters implements WatchListener
                 if (thrown != null)
                 {
                     wanted.completeExceptionally(thrown);
-                    // The element that has woken this one may still be there.
+                    // The element that woke this caller may still be there.
                     Outcomes.then(Outcomes.pause(store), (nothing, closed) -> wake(1));
                 }
                 else if (got.element().isEmpty())
@@ -69,12 +69,12 @@ final class QueueWaiters implements WatchListener
         }
     }
 
-    /** The longest wait for an answer when there is no more time to wait for an element. */
+    /** How long to wait for a reply in flight after the caller's timeout has expired. */
     private static final Duration ANSWER_TIME = Duration.ofSeconds(1);
 
     private final Store store;
     private final QueueElements elements;
-    /** In the order in which they began to wait. Guarded by this object, like the fields below. */
+    /** In arrival order. Guarded by this object, like the fields below. */
     private final Set<Taker<?>> waiting = new LinkedHashSet<>();
     /** Null while there are no waiters. */
     private Watch watch;
@@ -105,8 +105,8 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * As above, but blocks up to a timeout. A reply that is under way by then is still awaited: it may bring an
-     * element, which would have to be given back. {@code onNoAnswer} decides the result if none comes within a second.
+     * As above, but blocks up to a timeout. A reply in flight is still awaited then, because it may carry an element
+     * that would have to be given back. {@code onNoAnswer} supplies the result if none comes within a second.
      */
     <T> Optional<T> next(
         final Supplier<CompletableFuture<Attempt<T>>> attempt,
@@ -242,7 +242,7 @@ final class QueueWaiters implements WatchListener
         woken.forEach(Taker::run);
     }
 
-    /** The store was closed, or has forgotten changes that were still to be told: then all look for themselves. */
+    /** The watch has ended. Fails the waiters if the store was closed; otherwise each tries again. */
     private void onEnd(final Watch ended, final Throwable thrown)
     {
         final List<Taker<?>> left;

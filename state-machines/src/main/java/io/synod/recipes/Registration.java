@@ -17,7 +17,7 @@ public final class Registration implements AutoCloseable
     private final Store store;
     private final String key;
     private final CompletableFuture<Registration> registered = new CompletableFuture<>();
-    /** The key as it was put last. Guarded by this object, like the next field. */
+    /** The most recently put key. Guarded by this object, like the next field. */
     private OwnKey own;
     private boolean isClosed;
 
@@ -27,7 +27,7 @@ public final class Registration implements AutoCloseable
         this.key = key;
     }
 
-    /** Done when others find the address for the first time. If it is cancelled before, they will not. */
+    /** Registers the address. The future completes when others can see it; cancelling it unregisters. */
     CompletableFuture<Registration> begin()
     {
         Outcomes.then(registered, (mine, thrown) ->
@@ -77,7 +77,7 @@ public final class Registration implements AutoCloseable
             Outcomes.letRun(put.release(Op.delete(key)));
             return;
         }
-        // Others may have registered the same address, and take the key with them.
+        // Another process may have registered the same address, and would delete the key when it leaves.
         put.keep();
         registered.complete(this);
         Outcomes.then(put.over, (nothing, thrown) -> registerAgain());
@@ -111,7 +111,7 @@ public final class Registration implements AutoCloseable
         }
         return last == null ? CompletableFuture.completedFuture(null) : last.release(Op.delete(key)).thenAccept(done ->
         {
-            // If the lease has ended before, the address has gone with it.
+            // If the lease had already ended, the address was deleted with it.
         });
     }
 

@@ -50,7 +50,7 @@ public final class SingletonJob implements AutoCloseable
     private final Job job;
     private final Callers callers = new Callers();
     private Candidate candidate;
-    /** The job itself has closed this. */
+    /** Whether the job itself has called {@link #close}. */
     private volatile boolean isLeft;
 
     private SingletonJob(final String name, final Job job)
@@ -84,7 +84,7 @@ public final class SingletonJob implements AutoCloseable
         return started;
     }
 
-    /** Holds the monitor until there is a candidate, which a job that fails at once needs. */
+    /** Synchronized so that a job that fails immediately waits until {@code candidate} is set. */
     private synchronized void run(final LeaderElection election, final String runner)
     {
         candidate = election.run(runner, new ElectionListener()
@@ -153,7 +153,7 @@ public final class SingletonJob implements AutoCloseable
         }
     }
 
-    /** Others may run the job when this returns, so it waits for the thread; but not for one that does not end. */
+    /** Waits for the job's thread, up to a timeout, because another process may run the job once this returns. */
     private void end()
     {
         final Thread thread = worker.getAndSet(null);

@@ -4,26 +4,25 @@ package io.synod.recipes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** What a {@link HeldLock} stands for: a waiter that has the lock. */
+/** The waiter behind a {@link HeldLock}. */
 interface Turn
 {
-    /** Higher than that of everyone who had the lock before. */
+    /** The fencing token, which is higher than every earlier holder's. */
     long token();
 
-    /** Whether it certainly still has the lock. */
+    /** Whether the lock is certain to still be held. */
     boolean isHeld();
 
-    /** Completed when the lock is lost or given back. */
+    /** Completes when the lock is lost or released. */
     CompletableFuture<Void> over();
 
     /**
-     * Passes the lock to the next waiter, once this program knows that it no longer has it: {@code told} is called
-     * after {@link #over} has completed, and its future is awaited. Completes when the cluster knows, or the lease is
-     * lost.
+     * Passes the lock to the next waiter after notifying the application: {@code told} is called once {@link #over} has
+     * completed, and its future is awaited. Completes when the cluster has the release, or the lease is lost.
      */
     CompletableFuture<Void> leave(Supplier<? extends CompletableFuture<?>> told);
 
-    /** Passes the lock on, or stops waiting for it, without telling anyone first. */
+    /** Releases the lock, or stops waiting for it, without waiting for a notification. */
     default CompletableFuture<Void> leave()
     {
         return leave(() -> CompletableFuture.completedFuture(null));

@@ -63,7 +63,7 @@ public final class UniqueNames extends StoreUser
         return put(name, owner, 0);
     }
 
-    /** Returns whether the name has this value now. The command may run twice. */
+    /** Puts the name if it is free, and returns whether it has this value now. Safe to retry. */
     private CompletableFuture<Boolean> put(final String name, final String value, final long lease)
     {
         final String key = prefix + name;
@@ -93,7 +93,7 @@ public final class UniqueNames extends StoreUser
             store.commit(Txn.when(Condition.hasValue(key, Outcomes.bytes(owner))).then(Op.delete(key))))
             .thenAccept(done ->
             {
-                // Nothing is left to do.
+                // The result is not needed.
             });
     }
 
@@ -136,7 +136,7 @@ public final class UniqueNames extends StoreUser
 
     private CompletableFuture<Optional<HeldName>> hold(final String name, final String owner, final HeldLease lease)
     {
-        // Another thread of this process may ask for the same name: it must not take it for its own.
+        // Make the value unique, so that another thread that asks for this name cannot mistake the key for its own.
         final String value = owner + BEFORE_LEASE + lease.newName();
         return put(name, value, lease.id()).thenApply(isMine -> isMine ?
             Optional.of(new HeldName(name, prefix + name, new OwnKey(store, lease, prefix + name, value))) :

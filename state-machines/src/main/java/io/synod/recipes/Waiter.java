@@ -24,9 +24,9 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * Waits for a lock with a key that is attached to a lease, and sorts after those of all earlier waiters. It watches
- * only the keys that must go just before its turn, so that a release wakes few waiters; then it checks who is still
- * ahead. It holds the lock until it leaves, or the lease is lost.
+ * Waits for a lock with a leased key that sorts after the keys of all earlier waiters. It watches only its immediate
+ * predecessors, so that a release wakes few waiters, and then checks who is still ahead. It holds the lock until it
+ * leaves or loses the lease.
  */
 final class Waiter extends StoreUser implements WatchListener, Turn
 {
@@ -39,16 +39,16 @@ final class Waiter extends StoreUser implements WatchListener, Turn
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private final Runnable onLost = this::onLost;
     private boolean isImpatient;
-    // What follows is guarded by this object, but futures are completed outside: their callbacks may wait.
+    // The fields below are guarded by this object. Futures are completed outside the lock: callbacks may block.
     private KeyValue mine;
     private Watch watch;
-    /** Whether the turn comes as soon as one of the watched keys goes. Then this waiter's own key is watched, too. */
+    /** Whether the deletion of any watched key grants the lock. If so, this waiter's own key is watched too. */
     private boolean isNext;
     private boolean isLeaving;
 
     /**
-     * The keys of all waiters begin with the prefix, and the value tells this one from the others. For {@code awaited}
-     * see {@link Acquirable}. Waiting begins with {@link #join}.
+     * The keys of all waiters begin with the prefix, and the value identifies this waiter. For {@code awaited}, see
+     * {@link Acquirable}. Waiting begins with {@link #join}.
      */
     Waiter(
         final Store store,
@@ -64,13 +64,13 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         lease.addListener(onLost);
     }
 
-    /** Leaves at once if others are ahead. */
+    /** Makes this waiter leave immediately if it would have to wait. */
     void beImpatient()
     {
         isImpatient = true;
     }
 
-    /** Done also if the turn will not come. */
+    /** Also completes if the lock will never be granted. */
     @Override
     public CompletableFuture<Void> over()
     {
@@ -83,7 +83,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         return mine.created();
     }
 
-    /** Whether the program has released the lock or stopped waiting. */
+    /** Whether the application has released the lock or stopped waiting. */
     synchronized boolean isLeaving()
     {
         return isLeaving;
@@ -213,7 +213,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         }
     }
 
-    /** The cluster says that it is this one's turn. It is not if the lease may have ended meanwhile. */
+    /** Grants the lock after the cluster has, unless the lease may have expired meanwhile. */
     private void begin()
     {
         if (lease.isHeld())
@@ -250,7 +250,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         }
     }
 
-    /** The store no longer has the changes that come next. */
+    /** The watch failed, for example because its next changes were compacted. */
     @Override
     public void onEnd(final Throwable why)
     {
@@ -301,7 +301,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         }
         else if (isInLine)
         {
-            // The key ends with the lease. To send something could wait, and others would not hear of their loss.
+            // The key expires with the lease. A send could block, and delay notifying the lease's other users.
             onLeft();
         }
         return left;

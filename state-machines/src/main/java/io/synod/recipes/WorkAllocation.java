@@ -30,7 +30,7 @@ public final class WorkAllocation implements AutoCloseable
     private final Callers callers = new Callers();
     /** Null for a partition that goes to another worker. Guarded by this object, like the fields below. */
     private final List<Candidate> candidates;
-    /** Done for each partition when the listener knows that it is not this worker's. */
+    /** For each partition, completes when the listener has been notified that this worker no longer owns it. */
     private final List<CompletableFuture<Void>> left = new ArrayList<>();
     private final TreeSet<String> workers = new TreeSet<>();
     private LiveKeys others;

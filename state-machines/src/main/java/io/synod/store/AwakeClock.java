@@ -4,14 +4,14 @@ package io.synod.store;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Monotonic time that keeps running while the machine is suspended. {@code System.nanoTime} stands still then, so the
- * holder of a lock would carry on although others have had the lock since. Therefore a jump of the wall clock by more
- * than a second is added. If the clock was merely set, leases end early, which is harmless.
+ * A monotonic clock that also counts time during which the machine is suspended. {@code System.nanoTime} stops then, so
+ * a lock holder would continue although others have taken the lock since. This clock therefore adds any forward jump of
+ * the wall clock above one second. If the wall clock was merely set, leases end early, which is safe.
  */
 final class AwakeClock implements NanoClock
 {
     private static final long MAX_DRIFT_NS = 1_000_000_000L;
-    /** Clocks are compared anew after this, so that small differences do not add up. */
+    /** The clocks are resynchronized at this interval, so that small drift does not accumulate. */
     private static final long COMPARE_NS = 10_000_000_000L;
     private static final long NS_PER_MS = 1_000_000L;
 

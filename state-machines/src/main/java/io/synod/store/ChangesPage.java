@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Some changes, and the store's revision. {@code nextRevision} and {@code nextPart} locate the first change that was
- * not looked at; if there is none, {@code nextRevision} is greater than {@code revision}.
+ * A page of changes, and the store's revision. {@code nextRevision} and {@code nextPart} locate the first change not
+ * yet scanned; if there is none, {@code nextRevision} is greater than {@code revision}.
  */
 record ChangesPage(long revision, List<Change> changes, long nextRevision, int nextPart)
 {

@@ -42,7 +42,7 @@ final class ClientRules
         }
     }
 
-    /** Once the store records owners, all members must know them, even those that are down. */
+    /** Once the store records lease owners, every member must support them, including members that are down. */
     void onState(final Leases leases)
     {
         if (hasOwners != leases.hasOwners())
@@ -112,8 +112,8 @@ final class ClientRules
     }
 
     /**
-     * Whether no release can take this for a command of the store, or of a state machine that Synod hosts with it,
-     * whose name is padded with zeros. An append cannot report a rejection, so such a command must stay as it is.
+     * Whether the bytes cannot be, in any release, a command for the store or for another hosted state machine (whose
+     * name is padded with zeros). Such bytes must stay unchanged, because an append cannot report a rejection.
      */
     private static boolean isForSubscribers(final DirectBuffer request, final int offset, final int length)
     {

@@ -3,7 +3,7 @@ package io.synod.store;
 
 import java.util.List;
 
-/** What a command will cost in time and heap, judged by its bytes alone. */
+/** Estimates a command's cost in time and heap from its bytes alone. */
 final class CommandCost
 {
     private static final int MAX_STEPS = 8;
@@ -12,7 +12,7 @@ final class CommandCost
     {
     }
 
-    /** Whether it takes microseconds, whatever the store has: it is about leases, or a few keys as they are now. */
+    /** Whether the command takes microseconds in any state: it concerns leases, or a few keys' current values. */
     static boolean isShort(final MessageReader in)
     {
         final int kind = Request.readInnerKind(in);
@@ -20,7 +20,7 @@ final class CommandCost
             kind == Op.TXN && count(Txn.read(in, 1)) <= MAX_STEPS;
     }
 
-    /** Steps and conditions, in both parts; each one that may take long counts as too many. */
+    /** Counts the steps and conditions of both branches. Any that may be slow puts the count over the limit. */
     private static int count(final Txn txn)
     {
         int count = 0;
@@ -40,13 +40,13 @@ final class CommandCost
 
     private static boolean isLong(final Op step)
     {
-        // An old revision is looked for among all versions of the key, and a value that is kept is read whole.
+        // Reading an old revision searches all versions of the key, and keeping a value reads all of it.
         return step instanceof Read read && (!read.range.isSingleKey() || read.revision != 0) ||
             step instanceof Delete delete && !delete.range.isSingleKey() ||
             step instanceof Put put && put.keepsValue();
     }
 
-    /** Whether it puts anything, or grants a lease. False if it cannot be read: it is refused for that. */
+    /** Whether the command puts a key or grants a lease. False for a malformed one, which is refused anyway. */
     static boolean mayGrow(final MessageReader in)
     {
         try
@@ -60,7 +60,7 @@ final class CommandCost
         }
     }
 
-    /** Whether either part of a transaction does: which one runs depends on the state by then. */
+    /** Checks both branches, because the one that runs depends on the state when the command is applied. */
     private static boolean puts(final Txn txn)
     {
         return puts(txn.steps(true)) || puts(txn.steps(false));

@@ -5,7 +5,7 @@ package io.synod.store;
 public final class Delete extends Op
 {
     final KeyRange range;
-    /** 0 for all. */
+    /** 0 means no limit. */
     final int maxCount;
     final boolean returnsOld;
 

@@ -18,7 +18,7 @@ final class Futures
     {
     }
 
-    /** After a failure, continues with the future that {@code next} makes of the exception; if that is null, fails. */
+    /** On failure, continues with the future that {@code next} returns. If that is null, keeps the failure. */
     static <T> CompletableFuture<T> recover(
         final CompletableFuture<T> future, final Function<Throwable, CompletableFuture<T>> next)
     {
@@ -42,13 +42,13 @@ final class Futures
         return ex instanceof CompletionException && ex.getCause() != null ? ex.getCause() : ex;
     }
 
-    /** Whether a request has failed for a reason. */
+    /** Whether the exception is a Synod failure with this reason. */
     static boolean hasReason(final Throwable ex, final Reason reason)
     {
         return SynodException.failureOf(ex).filter(failure -> failure.reason() == reason).isPresent();
     }
 
-    /** Null if the store has not refused anything. */
+    /** Returns the store's refusal, or null for any other exception. */
     static Refusal refusalOf(final Throwable ex)
     {
         final Throwable cause = causeOf(ex);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class HeldLease implements AutoCloseable
 {
-    /** The rest is for clocks that run too fast, and for leaders whose clock is ahead of the one before. */
+    /** The remaining third is a margin for clock drift, and for a new leader whose clock is ahead of the old one's. */
     private static final double SURE = 2.0 / 3;
 
     private final LeaseKeeper keeper;

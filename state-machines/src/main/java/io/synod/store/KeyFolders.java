@@ -8,12 +8,11 @@ import io.synod.Caller;
 import io.synod.annotation.Internal;
 
 /**
- * Describes a store whose keys are {@code FOLDER/PREFIX/...}. A client's {@link Caller#prefix} is then a list of
- * prefixes with blanks between them, and the client may use each of them in each folder.
+ * Describes a store whose keys are {@code FOLDER/PREFIX/...}. A client's {@link Caller#prefix} is then a
+ * space-separated list of prefixes, and the client may use each of them in each folder.
  *
  * @param folders each ends with a slash. A client can end only leases whose keys are all in the first folder.
- * @param refusal explains to a client why it may not use the keys from a certain one on.
- * @hidden
+ * @param refusal builds the error message for a client and the first key of a range that it may not use. @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
 @Internal

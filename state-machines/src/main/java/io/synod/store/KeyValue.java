@@ -11,11 +11,11 @@ import io.synod.store.engine.Version;
 /** A key and its value, as of some revision. */
 public final class KeyValue
 {
-    /** Stands for a value that is longer than an answer. Earlier releases refuse the answer then. */
+    /** Length marker for a value that exceeds one response and is fetched separately. Earlier releases reject it. */
     private static final int ELSEWHERE = -2;
 
     private final byte[] key;
-    /** If it arrives in parts, it is complete before a user sees this object. */
+    /** A long value is appended in parts, but is complete before the application sees this object. */
     private byte[] value;
     private final long revision;
     private final long created;

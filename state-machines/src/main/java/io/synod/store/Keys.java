@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** Keys are bytes; programs mostly use text. */
+/** Converts between keys, which are bytes, and the strings that most applications use. */
 final class Keys
 {
-    /** Bytes that {@link #inOrder} adds at most. */
+    /** The maximum number of bytes that {@link #inOrder} appends. */
     static final int ORDER_LENGTH = 25;
     private static final byte[] DIGITS = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
 

@@ -18,27 +18,27 @@ import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 
-/** Renews the leases of a store, all that are due with one command. */
+/** Renews a store client's leases. One command renews all that are due. */
 final class LeaseKeeper
 {
     private static final long MIN_TTL_NS = 2_000_000_000L;
     private static final long INTERVAL_MS = 100;
-    /** A lease is renewed so many times in its time to live. */
+    /** The number of renewals per time to live. */
     private static final int RENEWALS = 4;
     private static final int MAX_AT_ONCE = 10_000;
 
     private final StoreLog log;
     private final StoreThreads threads;
-    /** Belongs to the store's thread, as what follows. Each lease with the time at which it was renewed last. */
+    /** Each lease and its last renewal time. This field and the next ones belong to the store's thread. */
     private final Map<HeldLease, Long> leases = new LinkedHashMap<>();
     private final Map<Long, CompletableFuture<?>> revoking = new ConcurrentHashMap<>();
     private ScheduledFuture<?> timer;
     private boolean isClosed;
-    /** Guarded by this object, as the next one. */
+    /** This field and the next one are guarded by {@code this}. */
     private CompletableFuture<HeldLease> shared;
-    /** Those who wait for the shared lease, in their order. */
+    /** Callers waiting for the shared lease, in arrival order. */
     private Queue<CompletableFuture<HeldLease>> waiting = new ArrayDeque<>();
-    /** Gives the lease to those who wait, and runs their callbacks, which may ask for it too. */
+    /** The thread that is completing the waiters' futures. Their callbacks may request the lease again. */
     private Thread giver;
     private Duration sharedTtl = Duration.ofSeconds(10);
     private boolean isRenewing;
@@ -75,7 +75,7 @@ final class LeaseKeeper
         return ttl;
     }
 
-    /** First come, first served: callbacks of a single future would run in the opposite order. */
+    /** Gives each caller its own future, completed in arrival order. A single future runs callbacks in reverse. */
     CompletableFuture<HeldLease> shared()
     {
         final CompletableFuture<HeldLease> granted = new CompletableFuture<>();
@@ -119,7 +119,7 @@ final class LeaseKeeper
             }
             synchronized (this)
             {
-                // Only now, so that later callers do not overtake those that are still being told.
+                // Remove it only now, so that later callers cannot overtake a waiter whose callbacks still run.
                 line.remove();
             }
         }
@@ -181,7 +181,7 @@ final class LeaseKeeper
         }
         catch (final OutOfMemoryError ex)
         {
-            // If thrown, it would end the timer, and leases would no longer be renewed.
+            // An exception would cancel the timer, and leases would no longer be renewed.
             isRenewing = false;
         }
     }
@@ -214,7 +214,7 @@ final class LeaseKeeper
         }
     }
 
-    /** One for each lease that was to be renewed. */
+    /** Reads, for each lease in the renewal, whether it still exists. */
     private static List<Boolean> readAlive(final long revision, final MessageReader in)
     {
         final List<Boolean> alive = new ArrayList<>();
@@ -225,7 +225,7 @@ final class LeaseKeeper
         return alive;
     }
 
-    /** Without an answer they are renewed again, as long as there is time. */
+    /** If the renewal failed, it is retried for as long as the leases are held. */
     private void onRenewed(
         final List<HeldLease> renewed, final long askedNs, final List<Boolean> alive, final Throwable ex)
     {
@@ -254,7 +254,7 @@ final class LeaseKeeper
         }
     }
 
-    /** The cluster deletes the keys now if it hears of it, or when the time of the lease is over. */
+    /** Gives up a lease. The cluster deletes its keys when the revocation arrives, or else when the lease expires. */
     private void lose(final HeldLease lease)
     {
         leases.remove(lease);
@@ -262,7 +262,7 @@ final class LeaseKeeper
         revoke(lease);
     }
 
-    /** If this fails, the lease ends by itself. */
+    /** If this fails, the lease simply expires. */
     private void revoke(final HeldLease lease)
     {
         final CompletableFuture<Void> revoked = revoke(lease.id());
@@ -287,7 +287,7 @@ final class LeaseKeeper
         });
     }
 
-    /** Done when the cluster knows that all leases have ended. */
+    /** Completes when the cluster has revoked all leases. */
     CompletableFuture<Void> closeAll()
     {
         return CompletableFuture.runAsync(this::loseAll, threads.executor())

@@ -65,14 +65,14 @@ public final class LeaseTable
         return status(id, null, new ArrayList<>());
     }
 
-    /** Keys come in several answers, if there are many. */
+    /** Fetches the keys page by page. */
     private CompletableFuture<LeaseStatus> status(final long id, final byte[] behind, final List<byte[]> found)
     {
         final boolean[] hasMore = new boolean[1];
         return log.query(Request.lease(id, behind), Consistency.LINEARIZABLE, (revision, in) ->
         {
             final LeaseStatus lease = LeaseStatus.read(id, in);
-            // A member of an earlier release tells the first keys again, and does not say whether there are more.
+            // A member of an earlier release repeats the first keys, and does not report whether there are more.
             lease.keys().stream().filter(key -> behind == null || Arrays.compareUnsigned(key, behind) > 0)
                 .forEach(found::add);
             hasMore[0] = !in.isAtEnd() && in.readBoolean();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-/** Bytes that are no command, query or answer of the store. */
+/** Thrown when bytes cannot be decoded as a command, query or response of the store. */
 final class MalformedMessageException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

@@ -9,7 +9,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads what a {@link MessageWriter} has written. It checks all lengths: bytes may come from elsewhere. */
+/** Decodes what a {@link MessageWriter} wrote. Checks all lengths, because the bytes are untrusted. */
 final class MessageReader
 {
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
@@ -17,7 +17,7 @@ final class MessageReader
     private final DirectBuffer buffer;
     private final int limit;
     private int at;
-    /** Those that were read and still lack their values. */
+    /** Decoded keys whose long values must still be fetched. */
     final List<KeyValue> longValues = new ArrayList<>(0);
 
     MessageReader(final DirectBuffer buffer, final int offset, final int length)
@@ -74,7 +74,7 @@ final class MessageReader
         return buffer.getLong(take(Long.BYTES), ORDER);
     }
 
-    /** Steps over a number, if it comes next. */
+    /** Consumes the next int if it equals {@code number}, and returns whether it did. */
     boolean skip(final int number)
     {
         final boolean isNext = limit - at >= Integer.BYTES && buffer.getInt(at, ORDER) == number;
@@ -82,7 +82,7 @@ final class MessageReader
         return isNext;
     }
 
-    /** Null if -1 stands for it. */
+    /** Returns null for the length -1. */
     byte[] readBytesOrNull()
     {
         final int length = readInt();

@@ -84,7 +84,7 @@ final class MessageWriter
         writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Replaces a number that was written. */
+    /** Overwrites a byte that was written earlier. */
     void setByte(final int at, final int value)
     {
         buffer.putByte(at, (byte)value);
@@ -100,7 +100,7 @@ final class MessageWriter
         buffer.putLong(at, value, ORDER);
     }
 
-    /** Takes back what was written behind a length. */
+    /** Truncates the message to the given length. */
     void cut(final int newLength)
     {
         length = newLength;

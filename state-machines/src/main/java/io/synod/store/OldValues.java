@@ -8,14 +8,14 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
 
-/** Adds to changes what their keys had before, where an answer had no room for both values. */
+/** Fetches the previous values for changes whose response had no space for both the old and the new value. */
 final class OldValues
 {
     private final StoreLog log;
-    /** Of the same revision as the first ones of the page. */
+    /** Changes from the previous page that share a revision with the first changes of this page. */
     private final List<Change> earlier;
     private final ChangesPage page;
-    /** The oldest revision that can be read, as far as it is known. */
+    /** The oldest revision known to be readable. */
     private long oldest;
 
     private OldValues(final StoreLog log, final List<Change> earlier, final ChangesPage page)
@@ -26,9 +26,9 @@ final class OldValues
     }
 
     /**
-     * Reads what is missing.
+     * Fills in the missing previous values.
      *
-     * @param earlier changes that came in the page before, of a revision that goes on in this one.
+     * @param earlier changes from the previous page whose revision continues in this page.
      */
     static CompletableFuture<ChangesPage> complete(
         final StoreLog log, final List<Change> earlier, final ChangesPage page)
@@ -60,7 +60,7 @@ final class OldValues
         return CompletableFuture.completedFuture(page);
     }
 
-    /** Null if the store has forgotten it. */
+    /** Reads the key as it was before the change. Yields null if that revision was compacted. */
     private CompletableFuture<KeyValue> old(final Change change)
     {
         final Read read = new Read(KeyRange.of(change.keyBytes())).atRevision(change.revision() - 1);
@@ -68,7 +68,7 @@ final class OldValues
             .thenApply(found -> found.keys().stream().findFirst().orElse(null));
     }
 
-    /** Another member may have answered, and be behind the first one. */
+    /** Handles a failed read. It may have gone to a member that lags behind the one that sent the changes. */
     private CompletableFuture<ReadPage> again(final Read read, final Throwable ex)
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)

@@ -19,7 +19,7 @@ final class PrefixRule
     {
     }
 
-    /** See {@link io.synod.StateLimit#confined}. What cannot be read is refused by the store in any case. */
+    /** See {@link io.synod.StateLimit#confined}. The store refuses malformed requests in any case. */
     static DirectBuffer confined(
         final String prefix,
         final DirectBuffer request,
@@ -59,7 +59,7 @@ final class PrefixRule
                 }
                 case Request.GRANT, Request.RENEW, Request.LEASES, Request.STATUS, Request.REVOKE, Request.LEASE ->
                 {
-                    // They name no keys.
+                    // These requests name no keys.
                 }
                 default -> used.add(KeyRange.all());
             }

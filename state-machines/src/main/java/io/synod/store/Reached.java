@@ -5,20 +5,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The progress of all watches that are up to date: one number for all of them. */
+/** The next revision for all watches that are caught up, kept as one shared number. */
 final class Reached
 {
     /** Watches with futures that wait for a revision. */
     private final Set<Watch> awaited = ConcurrentHashMap.newKeySet();
     private volatile long next;
 
-    /** The first revision that these watches have neither been told of nor skipped. */
+    /** The first revision that these watches have neither received nor skipped. */
     long next()
     {
         return next;
     }
 
-    /** On the thread of {@link Watches}, when all watches have what lies before. */
+    /** Called on the {@link Watches} thread once all watches have received the changes before {@code newNext}. */
     void advance(final long newNext)
     {
         next = newNext;
@@ -30,7 +30,7 @@ final class Reached
         }
     }
 
-    /** Has a watch check again when the number has advanced. Any thread. */
+    /** Makes the watch check its futures again at the next advance. Any thread may call this. */
     void await(final Watch watch)
     {
         awaited.add(watch);

@@ -8,7 +8,7 @@ public final class Read extends Op
     private static final int ONLY_COUNT = 2;
 
     final KeyRange range;
-    /** 0 for all. */
+    /** 0 means no limit. */
     final int maxCount;
     final long revision;
     private final int flags;

@@ -3,7 +3,7 @@ package io.synod.store;
 
 import java.util.List;
 
-/** Some keys of a {@link Read}, as of a revision. {@code rest} is the range still to read; null if there is none. */
+/** One page of a {@link Read}, as of a revision. {@code rest} is the range still to read; null if none. */
 record ReadPage(long revision, List<KeyValue> keys, long count, KeyRange rest)
 {
     static ReadPage read(final Read read, final long revision, final MessageReader in)

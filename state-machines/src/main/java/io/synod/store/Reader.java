@@ -8,21 +8,21 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.Version;
 
-/** Reads keys and changes into answers, as many as fit. */
+/** Writes keys and changes into responses, as many as fit. */
 final class Reader
 {
-    /** Keys or changes that a query looks at before it lets commands go on. */
+    /** The most keys or changes that one query scans, so that it does not delay commands. */
     static final int MAX_SCANNED = 1 << 12;
-    /** Changes are handed over in answers of about this length, so that the first ones arrive soon. */
+    /** Changes are sent in pages of about this length, so that the first ones arrive soon. */
     private static final int PAGE_LENGTH = 64 << 10;
-    /** For a watcher that is far behind: with short answers it might never catch up while others write. */
+    /** The page length for a lagging watcher, which might never catch up with writers on short pages. */
     private static final int LONG_PAGE_LENGTH = 512 << 10;
-    /** How many changes of other keys are looked at again and again while a watcher waits for one of its own. */
+    /** How many changes to other keys a waiting watcher may rescan before it gets an empty page to advance it. */
     private static final int FEW = 1 << 8;
-    /** An answer to a query leaves this free for the key from which to go on. */
+    /** Space that a query's response reserves for the key from which to continue. */
     private static final int RESERVED = 5 << 10;
 
-    /** Of a long value in one answer. */
+    /** The most bytes of a long value in one response. */
     private static final int MAX_VALUE_PART = 1_000_000;
 
     private final Keyspace keyspace;
@@ -57,11 +57,11 @@ final class Reader
         return answer.isTooLong() || answer.length() > ReplicatedStateMachine.Reply.MAX_LENGTH - RESERVED;
     }
 
-    /** What a scan has found. */
+    /** The progress of a scan. */
     private static final class Found
     {
         private long count;
-        /** A value that is fetched by itself. One ends a page, because clients that read pages want to save memory. */
+        /** Whether the last value must be fetched separately. That ends the page, to limit the client's memory. */
         private boolean hasLong;
         /** The first key that was not looked at, or did not fit; null if there is none. */
         private byte[] next;
@@ -128,7 +128,7 @@ final class Reader
         return !answer.isTooLong();
     }
 
-    /** Writes the length of a value, and what it has from an offset on, as much as fits. */
+    /** Writes a value's length, and as many of its bytes from {@code offset} on as fit. */
     void value(
         final byte[] key, final long revision, final long number, final int offset, final MessageWriter answer)
     {
@@ -145,8 +145,8 @@ final class Reader
     }
 
     /**
-     * Writes the changes of the ranges from a place in the history on, with previous values if {@code hasOld}, and then
-     * where to continue. Returns false if there is no news: no change of these keys, and few of others.
+     * Writes the changes to the ranges from a history position on, with previous values if {@code hasOld}, followed by
+     * the position at which to continue. Returns false if these keys have no changes and other keys have few.
      */
     boolean changes(
         final long fromRevision,
@@ -184,7 +184,7 @@ final class Reader
         });
         answer.setInt(countAt, counts[1]);
         answer.writeLong(next[0] == null ? Math.max(fromRevision, keyspace.revision() + 1) : next[0].revision());
-        // A client that knows a part of a revision may ask a member that is behind: it goes on from there elsewhere.
+        // A client in the middle of a revision may query a lagging member. Keep its position for the next query.
         answer.writeInt(next[0] != null ? next[0].part() : fromRevision > keyspace.revision() ? fromPart : 0);
         return counts[1] > 0 || counts[0] > FEW;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-/** Ends the work on a request before it has changed anything. */
+/** Aborts a request before it has changed anything. */
 final class Refused extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

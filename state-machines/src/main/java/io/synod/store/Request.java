@@ -7,8 +7,8 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 
 /**
- * The bytes of commands and queries. The first one is the kind; a {@link Txn} and a {@link Read} are kinds of their
- * own. Kinds that later releases add are refused by earlier ones, and change nothing.
+ * Encodes commands and queries. The first byte is the kind; {@link Txn} and {@link Read} each have their own. A release
+ * refuses kinds that it does not know, without changing anything.
  */
 final class Request
 {
@@ -20,20 +20,20 @@ final class Request
     static final int REVOKE = 18;
     static final int RENEW = 19;
     static final int KEEP_HISTORY = 20;
-    /** Stands for a command that there was no heap for. */
+    /** Replaces a command for which there was no heap. */
     static final int NO_ROOM = 21;
     /** A member reports its heap limit. */
     static final int LIMIT = 22;
 
-    /** Lets values be longer than earlier releases take. */
+    /** Allows longer values than earlier releases accept. */
     static final int ALLOW_VALUES = 23;
 
-    /** Stands for a request of a client that has no right to it. */
+    /** Replaces a request that the client's credentials do not allow. */
     static final int NO_RIGHT = 24;
     /** Wraps a request about a lease, which runs only if all keys of the lease begin with a prefix. */
     static final int BELOW = 25;
 
-    /** The next version of the users. */
+    /** Replaces the stored users with their next version. */
     static final int REPLACE_USERS = 26;
 
     /** Wraps a request about leases with the {@link Tenant} that sent it. Only members make it. */
@@ -81,7 +81,7 @@ final class Request
         return out.toBytes();
     }
 
-    /** Asks for the rest of a value that is longer than an answer. */
+    /** Asks for the rest of a value that exceeds one response. */
     static byte[] value(final KeyValue key)
     {
         final MessageWriter out = begin(VALUE);
@@ -92,7 +92,7 @@ final class Request
         return out.toBytes();
     }
 
-    /** A request that has one number. */
+    /** Encodes a request whose only field is a number. */
     static byte[] of(final int kind, final long number)
     {
         final MessageWriter out = begin(kind);

@@ -46,7 +46,7 @@ public final class Store implements AutoCloseable
     public static final int MAX_VALUE_LENGTH = (1 << 20) - (16 << 10);
     /** Maximum length of a value after {@link #allowLongValues}: 1.5 MiB. */
     public static final int MAX_LONG_VALUE_LENGTH = 3 << 19;
-    /** How often a list starts again if its revision was compacted meanwhile. */
+    /** How many times a read restarts because its revision was compacted meanwhile. */
     private static final int MAX_TRIES = 5;
 
     private final StoreLog log;
@@ -209,7 +209,7 @@ public final class Store implements AutoCloseable
             page -> new ReadResult(page.revision(), page.keys(), page.count(), page.rest() != null));
     }
 
-    /** Adds a page to those before, and goes on behind it, at the same revision. */
+    /** Adds a page to the result, and reads the next page at the same revision. */
     private CompletableFuture<ReadResult> more(
         final Read read,
         final Consistency consistency,
@@ -226,7 +226,7 @@ public final class Store implements AutoCloseable
         }
         final Read rest = read.withRange(page.rest(), read.maxCount == 0 ? 0 : (int)(read.maxCount - count))
             .atRevision(page.revision());
-        // Another member may answer, and be behind the first one.
+        // The query may go to a member that lags behind the one that sent the first page.
         return Futures.recover(log.read(rest, consistency), ex -> Futures.refusalOf(ex) == Refusal.FUTURE_REVISION ?
             log.read(rest, Consistency.LINEARIZABLE) : null)
             .thenCompose(next -> more(read, consistency, next, count, keys));

@@ -4,7 +4,7 @@ package io.synod.store;
 /** How much memory a store takes, and how much it may take: {@link Store#capacity()}. */
 public final class StoreCapacity
 {
-    /** A restore jumps at least this far. */
+    /** A restore advances the revision to at least this value. */
     private static final long LEAST_RESTORED_REVISION = 1L << 32;
 
     private final StoreStatus status;

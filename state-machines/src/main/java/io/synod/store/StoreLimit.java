@@ -12,12 +12,12 @@ import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.ShareLimit;
 
 /**
- * Keeps the store within its share of the heap. Above it, transactions that put and new leases are refused; all else
- * goes on.
+ * Keeps the store within its share of the heap. Above the limit, puts and new leases are refused; everything else still
+ * works.
  */
 final class StoreLimit extends ShareLimit
 {
-    /** Part of the limit that the history may take when a member's heap is filling. */
+    /** When a member's heap is filling, the history may take the limit divided by this. */
     private static final int HISTORY_PART = 4;
 
     private final ClientRules rules;
@@ -28,7 +28,7 @@ final class StoreLimit extends ShareLimit
     /** The revision up to which the history exceeds a limit that was lowered; 0 if it does not. */
     private volatile long dueCompaction;
 
-    /** Members lower the limit of the history to {@code wantedHistory} bytes when it has grown beyond that. */
+    /** Members lower the history limit to {@code wantedHistory} bytes once the history exceeds that size. */
     StoreLimit(final Keyspace keyspace, final long wantedHistory, final KeyFolders folders)
     {
         rules = new ClientRules(folders);
@@ -36,7 +36,7 @@ final class StoreLimit extends ShareLimit
         this.wantedHistory = wantedHistory;
     }
 
-    /** The store has changed, or time has gone on. */
+    /** Called after each command or timer. */
     void onApplied(final long timeNs)
     {
         share().onApplied(keyspace.heapBytes(), timeNs);
@@ -106,7 +106,7 @@ final class StoreLimit extends ShareLimit
         return PrefixRule.confined(prefix, request, offset, length, refusals);
     }
 
-    /** Results depend on the history, so it shrinks only through commands, and only those that all releases know. */
+    /** Results depend on the history, so it shrinks only through replicated commands that all releases know. */
     @Override
     public byte[] ownCommand()
     {

@@ -19,22 +19,22 @@ import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
-/** Sends requests to the store, and reads the answers. */
+/** Sends requests to the store, and decodes the responses. */
 final class StoreLog
 {
-    /** Reads what an answer has beside its head. */
+    /** Decodes the part of a response that follows the header. */
     @FunctionalInterface
     interface Answer<T>
     {
         T read(long revision, MessageReader in);
     }
 
-    /** A leader that does not answer for so long does not explain anything. */
+    /** The timeout of the query that looks for the cause of an unknown outcome. */
     private static final long LEADER_SECONDS = 3;
 
     private final OrderedLog log;
     private final AtomicLong lastRevision;
-    /** Null if the caller waits for room. */
+    /** Null if the caller may block while the log has no capacity. */
     private final StoreThreads threads;
 
     StoreLog(final OrderedLog log)
@@ -49,7 +49,7 @@ final class StoreLog
         this.threads = threads;
     }
 
-    /** The same for watches and leases, whose thread must not wait: if the log has no room, the sender does. */
+    /** Returns a variant for watches and leases, whose thread must not block. The sender thread blocks instead. */
     StoreLog withoutWaiting(final StoreThreads newThreads)
     {
         return new StoreLog(log, lastRevision, newThreads);
@@ -96,7 +96,7 @@ final class StoreLog
             .thenCompose(Function.identity());
     }
 
-    /** Whether nothing was sent, because the log has no room now, or has only methods that wait. */
+    /** Whether nothing was sent, because the log has no capacity now or has only blocking methods. */
     private static boolean mustWait(final Throwable thrown)
     {
         final Throwable cause = Futures.causeOf(thrown);
@@ -119,7 +119,7 @@ final class StoreLog
         }
     }
 
-    /** Without a state machine nobody answers a command, so that its outcome is unknown. Only a query tells why. */
+    /** Without a state machine, a command gets no response and its outcome is unknown. A query reveals that cause. */
     private <T> CompletableFuture<T> explain(final Throwable thrown)
     {
         if (!(Futures.causeOf(thrown) instanceof UnknownOutcomeException))
@@ -169,16 +169,16 @@ final class StoreLog
             Request.of(read), consistency, (revision, in) -> made.apply(ReadPage.read(read, revision, in)));
     }
 
-    /** The newest revision that an answer has told. */
+    /** The highest revision seen in a response. */
     long lastRevision()
     {
         return lastRevision.get();
     }
 
     /**
-     * Reads an answer, and asks for the values that were too long for it.
+     * Decodes a response, and fetches the values that were too long for it.
      *
-     * @param ifForgotten why it fails if one of them is gone meanwhile.
+     * @param ifForgotten the refusal to report if one of those values has been compacted meanwhile.
      */
     private <T> CompletableFuture<T> read(final byte[] bytes, final Answer<T> answer, final Refusal ifForgotten)
     {
@@ -228,7 +228,7 @@ final class StoreLog
             key.append(in.readBytes());
             return key.value().length < length;
         };
-        // Another member may answer, and be behind the first one.
+        // The query may go to a member that lags behind the one that sent the response.
         return Futures.recover(query(query, Consistency.LOCAL, part), ex ->
             Futures.refusalOf(ex) == Refusal.COMPACTED ? query(query, Consistency.LINEARIZABLE, part) : null)
             .exceptionallyCompose(ex -> CompletableFuture.failedFuture(Futures.refusalOf(ex) == Refusal.COMPACTED ?

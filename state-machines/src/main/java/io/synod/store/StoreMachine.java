@@ -26,11 +26,11 @@ import io.synod.store.engine.Lease;
  */
 public final class StoreMachine implements ReplicatedStateMachine
 {
-    /** The shortest time to live of a lease, and the longest. */
+    /** The bounds of a lease's time to live. */
     static final long MIN_TTL_NS = 1_000_000_000L;
     static final long MAX_TTL_NS = 9_000_000_000L * 1_000_000_000L;
     private static final long TIMER = 1;
-    /** Keys that are deleted at once when leases end. */
+    /** After deleting this many leases and keys, a timer call leaves further expired leases to the next call. */
     private static final int MAX_ENDED = 1 << 10;
 
     private final Keyspace keyspace = new Keyspace();
@@ -227,7 +227,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             "a " + what + " of kind " + kind + " is not known to this release");
     }
 
-    /** Later releases may append fields: refuse them, rather than pass over what they mean. */
+    /** Later releases may append fields. Refuses them rather than ignoring their meaning. */
     private static void checkEnd(final MessageReader in)
     {
         if (!in.isAtEnd())
@@ -243,7 +243,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return number;
     }
 
-    /** They must fit into one answer: a gateway that cannot read them cannot check rights. */
+    /** The users must fit into one response: a gateway that cannot read them cannot check permissions. */
     private void replaceUsers(final byte[] next)
     {
         if (next.length > Store.MAX_VALUE_LENGTH)
@@ -319,7 +319,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return lease;
     }
 
-    /** Leases of others are reported as ended, so that they do not hold up the rest. If all are, it is refused. */
+    /** Reports other clients' leases as ended, so that the rest are still renewed. Refuses if all are foreign. */
     private void renew(final MessageReader in, final Predicate<Lease> isOwn)
     {
         final long[] ids = new long[in.readCount(Long.BYTES)];
@@ -345,7 +345,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Deletes the keys of a lease at one revision, and the lease. */
+    /** Deletes a lease and, at one revision, its keys. Returns the number of keys. */
     private int end(final Lease lease)
     {
         final List<byte[]> keys = new ArrayList<>(lease.keys());
@@ -487,7 +487,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         answer.writeBoolean(hasMore);
     }
 
-    /** Numbers of leases, from one on, as many as fit. */
+    /** Writes as many lease ids as fit, starting at {@code from}. */
     private void leases(final long from, final Predicate<Lease> isListed)
     {
         final int countAt = answer.length();

@@ -17,14 +17,14 @@ import io.synod.store.engine.Version;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Shows people who holds which lock. */
+/** Builds the status page's table of locks and their holders. */
 final class StoreTables
 {
-    /** Keys that are looked at: no command is applied meanwhile. */
+    /** Limits the scan, because no command is applied while it runs. */
     static final int MAX_KEYS = 2_000;
     static final int MAX_ROWS = 100;
 
-    /** Keys of {@code io.synod.recipes} of which the oldest holds what the others wait for. */
+    /** Matches the keys of {@code io.synod.recipes} for which the oldest key is the holder and the others wait. */
     private static final Pattern TURN = Pattern.compile("((?:locks|elections|work)/.+?)//.*");
 
     private StoreTables()
@@ -63,7 +63,7 @@ final class StoreTables
         return tables(keyspace, locks, "other keys with a lease: " + others);
     }
 
-    /** The name of the lock that a key claims; null if there is none. Clients of etcd append the lease to the name. */
+    /** Returns the name of the lock that a key claims, or null. etcd clients append the lease id to the name. */
     private static String lockOf(final String key, final long lease)
     {
         final String end = "/" + Long.toHexString(lease);

@@ -22,26 +22,26 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * Time and threads of a {@link Store}: one that does the work of all watches, leases and locks and never waits, and
- * others that call listeners, which may wait.
+ * The clock and threads of a {@link Store}. One thread runs all watches, leases and locks and never blocks; other
+ * threads call listeners, which may block.
  */
 record StoreThreads(
     ScheduledExecutorService executor, Executor listeners, Executor sender, NanoClock clock, Runnable onClose)
 {
     private static final String NAME = "synod-";
     private static final String LISTENER = NAME + "listener";
-    /** Of a recipe that runs work of the program. */
+    /** The name prefix of the threads on which recipes run application code. */
     private static final String JOB = NAME + "job-";
 
     static StoreThreads start()
     {
         final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, named(NAME + "store"));
         worker.setRemoveOnCancelPolicy(true);
-        // As many threads as listeners that wait: one that waits for long must not keep the others from their locks.
-        // They end by themselves, also after the store was closed, because listeners still hear that they have lost.
+        // One thread per blocked listener, so that a slow listener cannot keep others from their locks. The pool is
+        // never shut down, because listeners are notified of lost locks after the store closes. Idle threads exit.
         final Executor listeners = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), named(LISTENER));
-        // It has a thread only while thousands of commands are under way, and it has to wait for room.
+        // This pool has a thread only while thousands of commands are in flight and a send must wait.
         final ExecutorService sender = new ThreadPoolExecutor(
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(NAME + "sender"));
         return new StoreThreads(
@@ -80,11 +80,11 @@ record StoreThreads(
     {
         return new StoreThreads(executor, executor, executor, clock, () ->
         {
-            // They belong to whoever gave them.
+            // The caller owns the executor.
         });
     }
 
-    /** Sends something for which there is no room now, without holding up the store's thread. */
+    /** Sends a request that must wait for capacity, without blocking the store's thread. */
     <T> CompletableFuture<T> send(final Supplier<CompletableFuture<T>> request)
     {
         return CompletableFuture.completedFuture(request).thenComposeAsync(Supplier::get, sender);
@@ -97,8 +97,8 @@ record StoreThreads(
     }
 
     /**
-     * Closes this a moment after something is done at the latest. Waits for it, also if this thread was interrupted
-     * before; but not on a thread that others wait for.
+     * Shuts the threads down when {@code last} completes, or after a second. Waits for that even if the caller was
+     * interrupted earlier, but not on a Synod thread that must not block.
      */
     void closeAfter(final CompletableFuture<?> last)
     {

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Txn extends Op
 {
-    /** Bytes that a step or condition takes at least. */
+    /** The minimum encoded length of a step or condition. */
     private static final int MIN_LENGTH = 8;
 
     final List<Condition> conditions;
@@ -102,7 +102,7 @@ public final class Txn extends Op
         steps.forEach(step -> step.write(out));
     }
 
-    /** Reads what follows the kind. */
+    /** Decodes the fields after the kind byte. */
     static Txn read(final MessageReader in, final int depth)
     {
         if (depth > MAX_NESTED)

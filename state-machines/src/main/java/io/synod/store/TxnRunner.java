@@ -9,22 +9,22 @@ import io.synod.store.engine.Lease;
 import io.synod.store.engine.Version;
 
 /**
- * Runs transactions. First it finds out which steps are to be done, then whether each of them can be done, and only
- * then it does the first one.
+ * Runs a transaction in three passes: choose the branches, check that every step can run, and only then apply the
+ * steps.
  */
 final class TxnRunner
 {
-    /** The same in all releases: it decides what commands of the log mean. */
+    /** Must be the same in all releases, because it determines the outcome of replicated commands. */
     private static final int MAX_RANGES = 128;
 
-    /** The steps of a transaction that are to be done. */
+    /** The chosen branch of a transaction, with those chosen for its nested transactions. */
     private record Branch(boolean isMet, List<Op> steps, List<Branch> inside)
     {
     }
 
     private final Keyspace keyspace;
     private final Reader reader;
-    /** Changes of the transaction that is under way. */
+    /** The number of changes that the current transaction has made. */
     private int changes;
 
     TxnRunner(final Keyspace keyspace)
@@ -48,7 +48,7 @@ final class TxnRunner
         run(branch, answer);
     }
 
-    /** Steps and conditions, in both parts, that may look at many keys. */
+    /** Counts the steps and conditions of both branches that may scan many keys. */
     private static int rangesIn(final Txn txn)
     {
         int count = 0;
@@ -144,7 +144,7 @@ final class TxnRunner
         }
     }
 
-    /** A lease from before a restore takes no new keys, but those that it has may be set. */
+    /** A lease from before a restore accepts no new keys, but its existing keys may be updated. */
     private boolean takes(final Lease lease, final byte[] key)
     {
         final Version old = lease == null || lease.isRenewable() ? null : keyspace.get(key);
@@ -203,12 +203,12 @@ final class TxnRunner
 
     private void put(final Put put, final MessageWriter answer)
     {
-        // The next revision is that of this transaction.
+        // This transaction gets the next revision.
         final byte[] key =
             put.isInOrder() ? Keys.inOrder(put.key, keyspace.revision() + 1, changes) : put.key;
         final boolean needsOld = put.returnsOld() || put.keepsValue() || put.keepsLease();
         final Version old = needsOld ? keyspace.get(key) : null;
-        // An earlier step of the same transaction may have deleted what was there to be kept.
+        // An earlier step of this transaction may have deleted the key whose value or lease was to be kept.
         final byte[] value = put.keepsValue() && old != null ? old.value() : put.value;
         final long lease = put.keepsLease() && old != null ? old.lease() : put.lease;
         final Version next = keyspace.put(key, value, lease);
@@ -216,7 +216,7 @@ final class TxnRunner
         writeKey(answer, true, put.isInOrder() ? next : put.returnsOld() ? old : null);
     }
 
-    /** The result of a step about one key, which may be null. */
+    /** Writes the result of a single-key step. {@code version} may be null. */
     private static void writeKey(final MessageWriter answer, final boolean succeeded, final Version version)
     {
         writeHead(answer, succeeded, false, 1);

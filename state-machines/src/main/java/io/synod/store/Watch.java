@@ -10,17 +10,17 @@ import java.util.concurrent.Executor;
 /** Reports changes in a range of keys to a listener until it is closed: {@link Store#watch}. */
 public final class Watch implements AutoCloseable
 {
-    /** Revisions that wait for the listener before the watch is left behind the others, to go on by itself. */
+    /** With this many calls queued for its listener, a watch leaves its group and later catches up separately. */
     private static final int MAX_WAITING = 1 << 10;
-    /** The same in bytes of keys and values. */
+    /** The same limit in bytes of keys and values. */
     private static final long MAX_WAITING_BYTES = 8L << 20;
 
-    /** A future that waits until the listener has heard of a revision. */
+    /** A future that completes when the listener has processed a revision. */
     private record Awaited(long revision, CompletableFuture<Void> told)
     {
     }
 
-    /** What is to be told, when all before this revision was told. */
+    /** A queued call. All changes before its revision are delivered before it runs. */
     private record Call(long revision, long bytes, Runnable task)
     {
     }
@@ -31,17 +31,17 @@ public final class Watch implements AutoCloseable
     private final Executor threads;
     private final CompletableFuture<Long> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    /** What the listener is still to be told, and who waits for that. */
+    /** The queued calls. Its monitor guards the watch's mutable state. */
     private final ArrayDeque<Call> waiting = new ArrayDeque<>();
     private final List<Awaited> awaited = new ArrayList<>();
     private long waitingBytes;
     private boolean isRunning;
-    /** Revision that the listener hears of, or is to hear of next, while {@link #isRunning}. */
+    /** While {@link #isRunning}, the revision that is being delivered or is delivered next. */
     private long telling;
     private Runnable onRoom;
-    /** The next revision to tell of. Only the thread of {@link Watches} changes it. */
+    /** The next revision to deliver. Only the {@link Watches} thread changes it. */
     private long next;
-    /** Says the same while this watch is up to date with others; else null. */
+    /** The group's next revision while this watch is caught up with its group; otherwise null. */
     private Reached shared;
 
     Watch(
@@ -75,7 +75,7 @@ public final class Watch implements AutoCloseable
         started.complete(revision);
     }
 
-    /** From now on this watch advances together with others; if null, by itself from where it is. */
+    /** Makes this watch advance with a group or, if null, separately from its current revision. */
     void share(final Reached newShared)
     {
         synchronized (waiting)
@@ -122,14 +122,14 @@ public final class Watch implements AutoCloseable
             }
             if (shared != null)
             {
-                // First, so that it cannot move between the look and this.
+                // Register first, so that an advance just after the read below is not missed.
                 shared.await(this);
             }
             final long before = next();
             done = awaited.stream().filter(each -> each.revision < before).toList();
             awaited.removeAll(done);
         }
-        // Behind the changes that wait for the listener.
+        // Queue them after the changes that the listener has yet to receive.
         done.forEach(each -> put(new Call(each.revision + 1, 0, () -> each.told.complete(null))));
     }
 
@@ -152,8 +152,8 @@ public final class Watch implements AutoCloseable
     }
 
     /**
-     * Takes changes of the watched keys in the order of revisions, and skips those that it has had. {@code nextBefore}
-     * is the revision after all of them.
+     * Queues changes, given in revision order, and skips any already delivered. {@code nextBefore} is the first
+     * revision that they do not cover.
      */
     void take(final List<Change> changes, final long nextBefore)
     {
@@ -262,7 +262,7 @@ public final class Watch implements AutoCloseable
         return waiting.size() < MAX_WAITING / part && waitingBytes < MAX_WAITING_BYTES / part;
     }
 
-    /** Returns true if there is room for more; if not, runs something as soon as there is. */
+    /** Returns true if the queue has space. Otherwise runs the callback once the queue is half empty. */
     boolean awaitRoom(final Runnable newOnRoom)
     {
         synchronized (waiting)
@@ -272,7 +272,7 @@ public final class Watch implements AutoCloseable
         }
     }
 
-    /** Ends the watch once the listener has had the changes that are queued. */
+    /** Ends the watch after the queued changes have been delivered. */
     void end(final Throwable why)
     {
         put(new Call(next(), 0, () -> endWith(why)));

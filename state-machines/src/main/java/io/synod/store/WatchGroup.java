@@ -11,33 +11,32 @@ import io.synod.Consistency;
 import io.synod.failure.Reason;
 
 /**
- * Watches that ask the store together, one query after the other, each from the first revision that one of them
- * still lacks. So a watch may join at any time: the next query begins early enough for it, and each watch leaves out
- * what it has had.
+ * Watches that share one sequence of queries. Each query starts at the lowest revision that any of them needs, and each
+ * watch skips what it has already received, so a watch can join at any time.
  */
 final class WatchGroup
 {
-    /** With more ranges than this, one that has all of them is asked for, and the watches choose. */
+    /** Above this many ranges, the query asks for one covering range, and the watches filter the changes. */
     private static final int MAX_RANGES = 16;
     private static final int MAX_RANGES_LENGTH = 8 << 10;
     private static final long RETRY_MS = 100;
-    /** An answer without news that comes sooner was not held back by the member. */
+    /** An empty response that arrives sooner than this was not held back by the member. */
     private static final long HELD_BACK_NS = 20_000_000L;
     private static final long IDLE_MS = 5;
 
     private final StoreLog log;
     private final StoreThreads threads;
     private final Watches owner;
-    /** Those that have come as far as this group. */
+    /** The watches that are caught up with the group. */
     private final WatchIndex watches = new WatchIndex();
     private final Reached reached = new Reached();
-    /** Those that begin elsewhere: the next query begins early enough for them. */
+    /** The watches that are at another revision. The next query starts early enough for them. */
     private final Set<Watch> joining = new LinkedHashSet<>();
-    /** Those of them that the last query was for, too. */
+    /** The joining watches that the last query covered. */
     private Set<Watch> asked = Set.of();
-    /** Those that were told something last, and may have no room for more. */
+    /** The watches that received changes from the last response. Their queues may be full. */
     private final List<Watch> told = new ArrayList<>();
-    /** Changes of a revision of which more are to come. */
+    /** The changes received so far of a revision that continues in the next response. */
     private final List<Change> begun = new ArrayList<>();
     private long begunRevision;
     private int begunPart;
@@ -82,7 +81,7 @@ final class WatchGroup
             remove(watch);
             other.add(watch);
         }
-        // Only one group may ask a watch whether it has room.
+        // Only one group may wait for space in a watch's queue.
         told.clear();
     }
 
@@ -107,7 +106,7 @@ final class WatchGroup
         if (from != begunRevision ||
             asked.stream().anyMatch(watch -> watch.next() <= begunRevision && !before.contains(watch)))
         {
-            // A new watch may need what was not asked for in the part of a revision that is here.
+            // Read the partial revision again: a new watch may need keys that the earlier query left out.
             begun.clear();
             begunRevision = from;
             begunPart = 0;
@@ -122,7 +121,7 @@ final class WatchGroup
             threads.executor(), (page, ex) -> onAnswer(askedNs, page, ex));
     }
 
-    /** Removes watches whose listeners are behind. */
+    /** Removes watches whose queues are full. They catch up separately once they have space. */
     private void leave()
     {
         for (final Watch watch : told)
@@ -177,7 +176,7 @@ final class WatchGroup
         }
     }
 
-    /** Hands on the changes. A watch that is then complete up to a revision joins the group that asks from there. */
+    /** Delivers the changes, and promotes the joining watches that have caught up with the group. */
     private void tell(final List<Change> changes, final ChangesPage page)
     {
         final long nextRevision = page.nextRevision();
@@ -186,7 +185,7 @@ final class WatchGroup
             watch.take(its, nextRevision);
             told.add(watch);
         });
-        // A watch of a revision that is still to come must not take the others along.
+        // A watch that starts at a future revision must not advance the others.
         reached.advance(Math.max(reached.next(), Math.min(nextRevision, page.revision() + 1)));
         for (final Watch watch : asked)
         {
@@ -204,7 +203,7 @@ final class WatchGroup
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)
         {
-            // Those behind them may go on yet.
+            // Watches at later revisions may still be able to continue.
             end(all().stream().filter(watch -> watch.next() <= begunRevision).toList(), ex);
             ask();
         }

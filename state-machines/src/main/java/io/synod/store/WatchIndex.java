@@ -15,12 +15,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/**
- * Watches by the keys that they watch. Of ten thousand of them a change concerns a few, and the others cost nothing.
- */
+/** Indexes watches by their keys, so that a change costs nothing for the many watches that it does not affect. */
 final class WatchIndex
 {
-    /** In the order of their keys. */
+    /** Sorted by key. */
     private final TreeMap<KeyRange, Set<Watch>> singleKeys =
         new TreeMap<>(Comparator.comparing((KeyRange range) -> range.from, Arrays::compareUnsigned));
     private final Map<KeyRange, Set<Watch>> ranges = new HashMap<>();
@@ -58,7 +56,7 @@ final class WatchIndex
         return singleKeys.isEmpty() && ranges.isEmpty();
     }
 
-    /** Whether one of them wants to know what keys had before. */
+    /** Whether any watch wants previous values. */
     boolean hasOld()
     {
         return withOld > 0;
@@ -72,7 +70,7 @@ final class WatchIndex
         return all;
     }
 
-    /** Distinct ranges that cover all watched keys: those of the watches, or a single one if they are too many. */
+    /** Returns distinct ranges that cover all watched keys, or one covering range if there are too many. */
     Collection<KeyRange> ranges(final int maxRanges)
     {
         final Set<KeyRange> both = new LinkedHashSet<>(ranges.keySet());

@@ -36,6 +36,6 @@ public interface WatchListener
      */
     default void onEnd(final Throwable why)
     {
-        // Most programs look at Watch.end().
+        // Most applications use Watch.end() instead.
     }
 }

@@ -14,8 +14,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * The watches of a store. Those that are up to date ask together; one that begins in the past, or whose listener is
- * slow, asks by itself until it has caught up. All of it runs on the store's thread.
+ * The watches of a store. Watches that are caught up share their queries. A watch that starts in the past, or has a
+ * slow listener, queries separately until it has caught up. Everything runs on the store's thread.
  */
 final class Watches implements AutoCloseable
 {
@@ -89,7 +89,7 @@ final class Watches implements AutoCloseable
         upToDate.add(watch);
     }
 
-    /** Lets a watch catch up by itself. */
+    /** Lets a watch catch up in a new group. */
     void follow(final Watch watch)
     {
         final WatchGroup alone = new WatchGroup(log, threads, this);
@@ -108,7 +108,7 @@ final class Watches implements AutoCloseable
         }
     }
 
-    /** A group knows all there is now. */
+    /** Merges a group that has reached the latest revision into the caught-up group. */
     void onCaughtUp(final WatchGroup group)
     {
         if (group != upToDate)

@@ -9,17 +9,17 @@ import java.util.TreeSet;
 
 import io.synod.annotation.Internal;
 
-/** Who may do what, and which lists a node may have. */
+/** Checks permissions against ACLs, and validates the ACLs that clients set. */
 @Internal
 public final class AccessRules
 {
     /**
-     * What the lists of one change may take of the heap. Those of any request fit, unless {@code auth} multiplies them
-     * by the identities of the caller.
+     * Heap limit for the ACLs of one change. Any request fits, unless the {@code auth} scheme multiplies its entries by
+     * the caller's identities.
      */
     static final long MAX_HEAP_BYTES = 16 << 20;
 
-    /** Clients choose the entries, and so their hash codes: a hash table could take quadratic time. */
+    /** Clients choose the entries, and thus their hash codes, so a hash table could take quadratic time. */
     private static final Comparator<Acl> ORDER = Comparator.comparingInt(Acl::permissions)
         .thenComparing(entry -> entry.identity().scheme()).thenComparing(entry -> entry.identity().id());
 
@@ -27,8 +27,8 @@ public final class AccessRules
     {
     }
 
-    /** Whether a caller with these identities has one of the bits of {@link Acl} in {@code permission}. */
-    @SuppressWarnings("ReferenceEquality") // Most lists are this very one. Equal ones are looked through.
+    /** Whether a caller with these identities has any of the {@link Acl} bits in {@code permission}. */
+    @SuppressWarnings("ReferenceEquality") // Fast path: most ACLs are this instance. Other equal lists are scanned.
     public static boolean allows(final List<Acl> acl, final int permission, final List<Identity> caller)
     {
         if (acl == Acl.OPEN || acl.isEmpty() ||
@@ -53,7 +53,7 @@ public final class AccessRules
             (caller.id().equals(wanted.id()) || caller.scheme().equals("ip") && isWithin(caller.id(), wanted.id()));
     }
 
-    /** Whether an address is in a net such as 10.0.0.0/8. */
+    /** Whether an address is in a subnet such as 10.0.0.0/8. */
     private static boolean isWithin(final String address, final String net)
     {
         final IpNet own = IpNet.parse(address);
@@ -62,11 +62,10 @@ public final class AccessRules
     }
 
     /**
-     * The list that a node gets when {@code wanted} is asked for: the caller's identities replace the scheme
-     * {@code auth}.
+     * Returns the ACL to store for a requested one: {@code auth} entries are expanded to the caller's identities.
      *
-     * @throws TreeRefusal if the list is empty, takes more than {@code maxBytes} of heap, has an invalid identity, or
-     *                     has {@code auth} for a caller that has not authenticated.
+     * @throws TreeRefusal if the ACL is empty, takes more than {@code maxBytes} of heap, has an invalid identity, or
+     *         uses {@code auth} for an unauthenticated caller.
      */
     static List<Acl> settle(
         final List<Acl> wanted, final List<Identity> caller, final long maxBytes, final boolean allowsAnyDigest)
@@ -75,7 +74,7 @@ public final class AccessRules
         {
             return Acl.OPEN;
         }
-        // An address proves nobody, and no list may name the scheme of those who may do everything.
+        // An IP address does not authenticate a caller, and no ACL may name the superuser scheme.
         final List<Identity> proved = caller.stream()
             .filter(identity -> !identity.scheme().equals("ip") && !identity.scheme().equals(Identity.SUPER)).toList();
         final List<Acl> settled = new ArrayList<>();

@@ -5,24 +5,24 @@ import java.util.List;
 
 import io.synod.annotation.Internal;
 
-/** What an identity may do with a node. A node has a list of them. */
+/** One entry of a node's access control list: an identity and its permissions. */
 @Internal
 public record Acl(int permissions, Identity identity)
 {
     public static final int READ = 1;
     public static final int WRITE = 2;
-    /** Of children. */
+    /** Permission to create children. */
     public static final int CREATE = 4;
-    /** Of children. */
+    /** Permission to delete children. */
     public static final int DELETE = 8;
-    /** Setting the list itself. */
+    /** Permission to set the ACL. */
     public static final int ADMIN = 16;
     public static final int ALL = 31;
 
-    /** Everybody may do everything. Most nodes have this very list, so it is kept once. */
+    /** All permissions for anyone. Most nodes have this ACL, so they share one instance. */
     public static final List<Acl> OPEN = List.of(new Acl(ALL, Identity.ANYONE));
 
-    /** Of an entry in memory, about, without its letters. */
+    /** Approximate heap bytes of an entry, excluding its characters. */
     private static final int OVERHEAD = 160;
 
     static List<Acl> shared(final List<Acl> acl)
@@ -30,19 +30,19 @@ public record Acl(int permissions, Identity identity)
         return acl.equals(OPEN) ? OPEN : List.copyOf(acl);
     }
 
-    /** Bytes of heap, about. A letter takes up to two. */
+    /** Approximate heap bytes, at two bytes per character. */
     long heapBytes()
     {
         return OVERHEAD + 2L * (identity.scheme().length() + identity.id().length());
     }
 
-    /** Bytes of heap that a node takes for its list, about. */
+    /** Approximate heap bytes that this ACL adds to a node. */
     static long heapBytesOf(final List<Acl> acl)
     {
         return acl.equals(OPEN) ? 0 : acl.stream().mapToLong(Acl::heapBytes).sum();
     }
 
-    /** The same on each JVM, which the hash code of a record need not be. */
+    /** A hash that is the same on every JVM, which a record's hash code need not be. */
     static long digestOf(final List<Acl> acl)
     {
         long digest = 0;

@@ -7,15 +7,14 @@ import io.synod.annotation.Internal;
 import io.synod.tree.TreeRequest.Origin;
 
 /**
- * One step of a {@link TreeMachine}: a command that was applied, or the expiry of sessions and nodes.
+ * One step of a {@link TreeMachine}: an applied command, or the expiry of sessions or nodes.
  *
  * @param view    the tree after the step.
- * @param origin  of the command; null if there was none.
- * @param error   one of {@link TreeError}, for the command as a whole.
- * @param results of each change of the command; empty for other steps.
- * @param changes what watchers are told.
- * @param session the one that the step has opened, moved or ended; null if there is none.
- * @hidden
+ * @param origin  the command's origin; null if there was no command.
+ * @param error   a {@link TreeError} code for the command as a whole.
+ * @param results one result per operation of the command; empty for other steps.
+ * @param changes the events for watchers.
+ * @param session the session that the step opened, moved or ended; null if none. @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
 @Internal
@@ -23,9 +22,8 @@ public record Applied(
     TreeView view, Origin origin, int error, List<OpResult> results, List<NodeChange> changes, SessionState session)
 {
     /**
-     * A session now. Connections with another attachment have lost it; that is 0 once the session has ended.
-     *
-     * @hidden
+     * A session's current state. Connections with another attachment have lost the session. The attachment is 0 once
+     * the session has ended. @hidden
      */
     public record SessionState(long id, int timeoutMs, long attachment)
     {

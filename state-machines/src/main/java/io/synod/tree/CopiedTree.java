@@ -2,14 +2,14 @@
 package io.synod.tree;
 
 /**
- * A copy of the tree, made of what members answer. Each answer has all steps up to some moment, and then nodes as they
- * were at that moment: so all nodes that are here are of one moment, too. Knows neither threads nor time.
+ * A copy of the tree, built from members' responses. Each response carries all steps up to some point, followed by
+ * nodes as of that point, so the copied nodes are always consistent with each other. Uses no threads and no clock.
  */
 final class CopiedTree
 {
     private static final System.Logger LOGGER = System.getLogger("io.synod");
 
-    /** That of release 0.0.3, whose answers end before the cluster version. */
+    /** The cluster version of release 0.0.3, whose responses lack that field. */
     private static final int UNTOLD_VERSION = 2;
 
     private final Tree tree = new Tree();
@@ -23,7 +23,7 @@ final class CopiedTree
     private int clusterVersion;
     private TreeFollower follower;
 
-    /** Sets the follower, which is told each step once the copy is whole. Call this first. */
+    /** Sets the follower, which receives each step once the copy is complete. Call this first. */
     void follow(final TreeFollower newFollower)
     {
         follower = newFollower;
@@ -39,25 +39,25 @@ final class CopiedTree
         return isWhole;
     }
 
-    /** The last one that shows here; {@link CopyQuery#NOTHING} if there is none. */
+    /** The last step applied to the copy; {@link CopyQuery#NOTHING} if none. */
     long step()
     {
         return step;
     }
 
-    /** Of the last command of the log that the answering member had; 0 if there was none. */
+    /** The sequence of the last command that the responding member had applied; 0 if none. */
     long sequence()
     {
         return sequence;
     }
 
-    /** What the member that answered last knows as {@link TreeMachine#clusterVersion}. */
+    /** The {@link TreeMachine#clusterVersion} of the member that responded last. */
     int clusterVersion()
     {
         return clusterVersion;
     }
 
-    /** Begins again. */
+    /** Discards the copy, so that copying starts over. */
     void forget()
     {
         final boolean wasWhole = isWhole;
@@ -73,9 +73,9 @@ final class CopiedTree
     }
 
     /**
-     * Takes an answer, and returns its kind, as {@link CopyQuery} names them.
+     * Applies a response and returns its kind, one of the {@link CopyQuery} constants.
      *
-     * @throws MalformedRecordException if the answer is not from a tree.
+     * @throws MalformedRecordException if the response is not from a tree.
      */
     int take(final byte[] answer)
     {
@@ -121,7 +121,7 @@ final class CopiedTree
         }
     }
 
-    /** Returns false if the copy is not the tree. */
+    /** Returns false if the copy has diverged from the members' tree. */
     private boolean readNodes(final RecordReader in)
     {
         final long newStep = in.readLong();
@@ -131,13 +131,13 @@ final class CopiedTree
         {
             tree.restore(zxid, add ->
             {
-                // They come now, and with the next answers.
+                // Start empty: the nodes arrive in this response and the following ones.
             });
             step = newStep;
         }
         if (step != newStep)
         {
-            // A step that came in pieces begins again.
+            // A fragmented step was discarded, and will be requested again.
             return true;
         }
         digest = newDigest;

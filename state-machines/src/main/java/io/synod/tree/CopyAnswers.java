@@ -10,8 +10,8 @@ import io.synod.ReplicatedStateMachine.Query;
 import io.synod.ReplicatedStateMachine.Reply;
 
 /**
- * Answers those that copy a tree. A member knows nothing of them: each query says what its sender has. So the next one
- * may go to another member.
+ * Answers the queries of processes that copy the tree. A member keeps no state for them: each query says what its
+ * sender already has, so the next query may go to another member.
  */
 final class CopyAnswers
 {
@@ -20,7 +20,7 @@ final class CopyAnswers
     private final int maxBytes;
     private final IntSupplier clusterVersion;
 
-    /** An answer has up to {@code maxBytes} of steps, and as many of nodes. */
+    /** A response holds up to {@code maxBytes} of steps, and as many bytes of nodes. */
     CopyAnswers(final Tree tree, final RecentSteps steps, final int maxBytes, final IntSupplier clusterVersion)
     {
         this.clusterVersion = clusterVersion;
@@ -29,7 +29,7 @@ final class CopyAnswers
         this.maxBytes = maxBytes;
     }
 
-    /** Lets the query wait while there is nothing to tell. */
+    /** Answers a query, or lets it wait if nothing has changed. */
     void answer(final Query asked, final Reply reply)
     {
         final CopyQuery query = CopyQuery.read(new RecordReader(asked.buffer(), asked.offset(), asked.length()));
@@ -60,13 +60,13 @@ final class CopyAnswers
         {
             return CopyQuery.NEWS;
         }
-        // A member that was away may still be behind the copy.
+        // A member that is catching up may still lag behind the copy.
         return query.step() > steps.last() ? CopyQuery.NO_NEWS :
             !steps.canFollow(query.step(), query.digest()) ? CopyQuery.GONE :
             query.isWhole() && query.step() == steps.last() ? CopyQuery.NO_NEWS : CopyQuery.NEWS;
     }
 
-    /** Returns the last step that the copy has then. */
+    /** Returns the last step that the copy will have after this response. */
     private long writeSteps(final RecordWriter out, final CopyQuery query)
     {
         final int start = out.length();
@@ -88,7 +88,7 @@ final class CopyAnswers
         return step;
     }
 
-    /** Returns whether these were the last ones. */
+    /** Returns whether the last node was written. */
     private boolean writeNodes(final RecordWriter out, final CopyQuery query)
     {
         final int start = out.length();

@@ -2,31 +2,31 @@
 package io.synod.tree;
 
 /**
- * What a copy of a tree asks a member for: all that has changed, and the next nodes, unless it has all.
+ * The query with which a copy of the tree asks for new steps and, until it is complete, for the next nodes.
  *
- * @param step       the last one that the copy has; {@link #NOTHING} if it is to begin.
- * @param digest     of the tree after that step, as a member has reported it.
+ * @param step       the copy's last step; {@link #NOTHING} to start a new copy.
+ * @param digest     the tree's digest after that step, as a member reported it.
  * @param isWhole    whether the copy has all nodes.
- * @param lastKey    of the nodes that it has; null if it has none.
- * @param stepOffset bytes that it has of the next step.
- * @param nodeOffset bytes that it has of the next node.
+ * @param lastKey    the key of the last node copied; null if none.
+ * @param stepOffset bytes of the next step already received.
+ * @param nodeOffset bytes of the next node already received.
  */
-@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record CopyQuery(long step, long digest, boolean isWhole, byte[] lastKey, int stepOffset, int nodeOffset)
 {
     static final long NOTHING = -1;
 
-    /** Other machines than a tree have answers that begin otherwise. */
+    /** Magic number that distinguishes the tree's responses from other state machines' responses. */
     static final int MARK = 0x53594e54;
 
-    // Kinds of answers.
+    // Response kinds.
     /** Steps and nodes. */
     static final int NEWS = 1;
     /** Nothing has changed. */
     static final int NO_NEWS = 2;
-    /** The member keeps no steps, because it knows of no copy. */
+    /** The member is not retaining steps, because it knows of no copy. */
     static final int NOT_KEPT = 3;
-    /** The copy is too old, or is one of another cluster's tree. */
+    /** The copy is too old, or belongs to another cluster. */
     static final int GONE = 4;
 
     private static final int KIND = 1;

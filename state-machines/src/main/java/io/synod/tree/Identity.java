@@ -3,13 +3,13 @@ package io.synod.tree;
 
 import io.synod.annotation.Internal;
 
-/** Who a client has proved to be, such as {@code ip:10.0.0.1}. */
+/** An identity that a client has established, such as {@code ip:10.0.0.1}. */
 @Internal
 public record Identity(String scheme, String id)
 {
-    /** Everybody. */
+    /** Matches every client. */
     public static final Identity ANYONE = new Identity("world", "anyone");
 
-    /** An identity of this scheme may do everything. */
+    /** The superuser scheme, which bypasses all ACLs. */
     public static final String SUPER = "super";
 }

@@ -5,15 +5,15 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An address, or a net such as 10.0.0.0/8. The JDK's parser is not used: it looks up in the DNS what it cannot read.
- * That would block the state machine, and members could get different answers.
+ * An IP address, or a subnet such as 10.0.0.0/8. The JDK's parser falls back to a DNS lookup, which would block the
+ * state machine and could give members different results, so it is not used.
  */
 final class IpNet
 {
     private static final int V4_BYTES = 4;
     private static final int V6_BYTES = 16;
     private static final int MAX_LENGTH = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255/128".length();
-    /** Stands before an address of IPv4 that is written as one of IPv6. */
+    /** The prefix of an IPv4-mapped IPv6 address. */
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
 
     private final byte[] address;
@@ -25,7 +25,7 @@ final class IpNet
         this.bits = bits;
     }
 
-    /** Null if the text is neither an address nor a net. */
+    /** Returns null if the text is neither an address nor a subnet. */
     static IpNet parse(final String text)
     {
         if (text.length() > MAX_LENGTH)
@@ -60,7 +60,7 @@ final class IpNet
         return true;
     }
 
-    /** -1 unless it has one to three digits, and is at most {@code max}. */
+    /** Parses one to three digits. Returns -1 for other text, or for a value above {@code max}. */
     private static int parseDecimal(final String text, final int max)
     {
         final boolean isNumber =
@@ -88,7 +88,7 @@ final class IpNet
         return address;
     }
 
-    /** Two colons stand for one group of zeros or more. */
+    /** A double colon stands for one or more groups of zeros. */
     private static byte[] parseV6(final String text)
     {
         final int gap = text.indexOf("::");

@@ -3,7 +3,7 @@ package io.synod.tree;
 
 import io.synod.annotation.Internal;
 
-/** Bytes are not what they should be. */
+/** Thrown when a record cannot be decoded. */
 @Internal
 public final class MalformedRecordException extends RuntimeException
 {

@@ -6,20 +6,15 @@ import java.util.List;
 import io.synod.annotation.Internal;
 
 /**
- * What watchers of a node are told. The node's {@code acl}, from before a deletion, says who may know of it.
- * {@code parentAcl} says the same for the change of the parent's children; it is null if only the data has changed.
- *
- * @hidden
+ * An event for the watchers of a node. {@code acl} determines who may see it; for a deletion, it is the ACL that the
+ * node had before. {@code parentAcl} does the same for watchers of the parent's children, and is null if only the data
+ * changed. @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
 @Internal
 public record NodeChange(Kind kind, String path, long zxid, List<Acl> acl, List<Acl> parentAcl)
 {
-    /**
-     * Of a change.
-     *
-     * @hidden
-     */
+    /** The kind of change. @hidden */
     public enum Kind
     {
         CREATED, DELETED, DATA_CHANGED

@@ -3,13 +3,13 @@ package io.synod.tree;
 
 import io.synod.annotation.Internal;
 
-/** What ends the life of a node, as one number: the id of a session, unless its highest bit is set. */
+/** Encodes a node's lifetime in one number: a session id, unless the highest bit is set. */
 @Internal
 public final class NodeOwner
 {
-    /** Stays until it is deleted. */
+    /** A persistent node. */
     public static final long NOBODY = 0;
-    /** Ends some time after its last child. */
+    /** A container node, which is deleted some time after its last child. */
     public static final long CONTAINER = Long.MIN_VALUE;
     /** The longest time to live, in milliseconds. */
     public static final long MAX_TTL = (1L << 40) - 1;

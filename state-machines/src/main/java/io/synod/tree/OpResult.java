@@ -4,8 +4,8 @@ package io.synod.tree;
 import io.synod.annotation.Internal;
 
 /**
- * The result of one change: one of {@link TreeError}, and if that is OK the node's path, with its number if it got one,
- * and its present stat. The stat is null if the node is gone; both are null after an error.
+ * The result of one operation: a {@link TreeError} code and, on success, the node's path (with its sequence suffix, if
+ * any) and current stat. The stat is null if the node was deleted. Both are null after an error.
  */
 @Internal
 public record OpResult(int error, String path, Stat stat)

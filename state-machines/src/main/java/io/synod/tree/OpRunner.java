@@ -8,17 +8,17 @@ import java.util.Locale;
 import io.synod.tree.NodeChange.Kind;
 import io.synod.tree.TreeOp.Lifetime;
 
-/** Applies changes to the tree, each as a whole or not at all. */
+/** Applies operations to the tree atomically. */
 final class OpRunner
 {
-    /** Who asks, and when. For {@code allowsAnyDigest} see {@link TreeRequest#changeWithAnyDigest}. */
+    /** The sender and time of a command. For {@code allowsAnyDigest}, see {@link TreeRequest#changeWithAnyDigest}. */
     record Caller(long session, List<Identity> identities, long timeMs, boolean allowsAnyDigest)
     {
     }
 
     private final Tree tree;
     private List<NodeChange> changes = new ArrayList<>();
-    /** What further access lists of the present change may take of the heap. */
+    /** The remaining heap budget for ACLs in the current change. */
     private long aclBytesLeft;
 
     OpRunner(final Tree tree)
@@ -26,7 +26,7 @@ final class OpRunner
         this.tree = tree;
     }
 
-    /** What has changed since the last call. */
+    /** Returns the changes since the last call. */
     List<NodeChange> takeChanges()
     {
         final List<NodeChange> taken = changes;
@@ -34,7 +34,7 @@ final class OpRunner
         return taken;
     }
 
-    /** Watchers are told of these too. */
+    /** Adds changes that were made elsewhere, so that watchers receive them too. */
     void tell(final List<NodeChange> others)
     {
         changes.addAll(others);
@@ -52,7 +52,7 @@ final class OpRunner
         }
     }
 
-    /** If one change is refused, none is done, and each has an error. */
+    /** Runs all operations, or rolls all of them back if one fails. Returns one result per operation. */
     List<OpResult> runAll(final List<TreeOp> ops, final Caller caller)
     {
         tree.save();

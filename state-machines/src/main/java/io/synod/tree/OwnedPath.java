@@ -8,8 +8,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.store.engine.KeyTree;
 
-/** A node that ends with something, in a tree where those of one owner are beside each other. */
-@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+/** An entry in the index of nodes by owner. The nodes of one owner are adjacent in key order. */
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record OwnedPath(byte[] key) implements KeyTree.Item
 {
     static byte[] keyOf(final long owner, final String path)

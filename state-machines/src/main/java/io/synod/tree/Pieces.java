@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Records that may be longer than an answer: then they come in pieces, each with the checksum of the whole. So a record
- * that has changed meanwhile begins again. Beside the static method, this is the side that puts them together.
+ * Fragments records that may exceed one response. Each fragment carries the checksum of the whole record, so the
+ * transfer restarts if the record changes meanwhile. {@link #write} fragments; an instance reassembles.
  */
 final class Pieces
 {
@@ -15,8 +15,8 @@ final class Pieces
     private int checksum;
 
     /**
-     * Writes a record, or up to {@code limit} bytes of it, at least 1, after the {@code offset} bytes that the reader
-     * has. Returns whether that was the end of the record.
+     * Writes up to {@code limit} bytes of a record (at least 1), skipping the {@code offset} bytes that the reader
+     * already has. Returns whether the end of the record was written.
      */
     static boolean write(final RecordWriter out, final byte[] record, final int offset, final int limit)
     {
@@ -35,7 +35,7 @@ final class Pieces
         return (int)crc.getValue();
     }
 
-    /** How much of the next record is known. */
+    /** Bytes of the next record received so far. */
     int offset()
     {
         return length;
@@ -47,7 +47,7 @@ final class Pieces
         length = 0;
     }
 
-    /** Reads what {@link #write} has written. Returns null if the record is not whole yet. */
+    /** Reads a fragment written by {@link #write}. Returns null until the record is complete. */
     RecordReader read(final RecordReader in)
     {
         final int wholeLength = in.readInt();

@@ -7,16 +7,16 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The last steps of a {@link TreeMachine}, for those that copy its tree. They are kept while somebody does. A command
- * says so, hence all members keep them, and a copy that has lost its member goes on at another one.
+ * The most recent steps of a {@link TreeMachine}, retained while some process copies the tree. A replicated command
+ * turns retention on, so all members retain them, and a copy that loses its member can resume at another.
  */
 final class RecentSteps
 {
-    /** How long steps are kept after a command has asked for it. */
+    /** How long retention lasts after a command has requested it. */
     private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    /** A step, and the digest of the tree behind it. */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    /** A step, and the tree's digest after it. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Kept(byte[] step, long digest)
     {
     }
@@ -27,23 +27,23 @@ final class RecentSteps
     private long first;
     private long last;
     private long digestBefore;
-    /** Behind the last step; null while none are kept. */
+    /** The tree after the last step; null while no steps are retained. */
     private TreeView view;
     private long untilNs;
 
-    /** Keeps at most this many bytes, but always one step. */
+    /** Retains at most this many bytes, but always at least one step. */
     RecentSteps(final long maxBytes)
     {
         this.maxBytes = maxBytes;
     }
 
-    /** Whether each step is kept at this replicated time. */
+    /** Whether retention is on at this replicated time. */
     boolean areKept(final long timeNs)
     {
         return timeNs < untilNs;
     }
 
-    /** Keeps steps from now on, for a copy. {@code now} and the digest are those of the tree after the last step. */
+    /** Starts or extends retention. {@code now} and {@code digest} describe the tree after the last step. */
     void keep(final long timeNs, final TreeView now, final long digest)
     {
         if (!areKept(timeNs))
@@ -81,7 +81,7 @@ final class RecentSteps
         }
     }
 
-    /** Frees the memory when nobody has copied the tree for a while. */
+    /** Frees the steps once retention has expired. */
     void dropOld(final long timeNs)
     {
         if (!areKept(timeNs))
@@ -96,13 +96,13 @@ final class RecentSteps
         return last;
     }
 
-    /** Whether a copy of the tree behind this step can go on. */
+    /** Whether a copy with this last step and digest can resume from the retained steps. */
     boolean canFollow(final long step, final long digest)
     {
         return step >= first - 1 && step <= last && digest == digestBehind(step);
     }
 
-    /** Of the tree behind a step that is kept, or the one before. */
+    /** The tree's digest after a retained step, or after the step that precedes the first retained one. */
     long digestBehind(final long step)
     {
         return step < first ? digestBefore : steps.get(step).digest;

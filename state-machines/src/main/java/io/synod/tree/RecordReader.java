@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
 
-/** Reads what a {@link RecordWriter} or one of ZooKeeper's clients has written. It checks all lengths. */
+/** Decodes records written by a {@link RecordWriter} or a ZooKeeper client. Checks all lengths. */
 @Internal
 public final class RecordReader
 {
@@ -84,7 +84,7 @@ public final class RecordReader
         return bytes;
     }
 
-    /** Empty for the length -1. */
+    /** Returns an empty string for the length -1. */
     public String readText()
     {
         final int length = readInt();
@@ -103,7 +103,7 @@ public final class RecordReader
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** Empty for the length -1. */
+    /** Returns an empty list for the length -1. */
     public <T> List<T> readList(final Function<RecordReader, T> read)
     {
         final int count = readInt();

@@ -10,7 +10,7 @@ import org.agrona.ExpandableArrayBuffer;
 
 import io.synod.annotation.Internal;
 
-/** Writes records as ZooKeeper's clients do: big-endian numbers, and the length before bytes, texts and lists. */
+/** Encodes records in ZooKeeper's format: big-endian numbers, and length-prefixed bytes, strings and lists. */
 @Internal
 public final class RecordWriter
 {
@@ -24,7 +24,7 @@ public final class RecordWriter
         return length;
     }
 
-    /** Holds what was written, up to {@link #length}. */
+    /** The backing array, valid up to {@link #length}. */
     public byte[] array()
     {
         return buffer.byteArray();
@@ -56,7 +56,7 @@ public final class RecordWriter
         return this;
     }
 
-    /** Replaces a number that was written. */
+    /** Overwrites a number that was written earlier. */
     public void setInt(final int at, final int value)
     {
         buffer.putInt(at, value, ORDER);
@@ -69,7 +69,7 @@ public final class RecordWriter
         return this;
     }
 
-    /** Adds what another one has written. */
+    /** Appends the contents of another writer. */
     public RecordWriter writeRecord(final RecordWriter other)
     {
         buffer.putBytes(length, other.buffer, 0, other.length);

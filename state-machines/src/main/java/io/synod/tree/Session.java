@@ -4,18 +4,19 @@ package io.synod.tree;
 import java.util.Arrays;
 
 /**
- * The session of a client, wherever it is connected. Anyone who knows its id and password may resume it.
+ * A client session, which is independent of any connection. Any client with its id and password may resume it.
  *
  * @param id         never reused.
- * @param timeoutMs  how long it lives after its client was last heard.
- * @param attachment of the connection that has it now: what comes from earlier ones is refused.
- * @param logSession the log's session in which that connection sends. When it ends, some of what the connection has
- *                   sent may be lost, so what comes in the next one is refused: no change is done without those before
- *                   it.
- * @param deadlineNs by the clock of the sessions.
- * @param isLost     whether it only waits for its end, because its client may know more than the tree.
+ * @param timeoutMs  how long the session outlives the last contact with its client.
+ * @param attachment identifies the connection that owns the session. Requests from earlier connections are refused.
+ * @param logSession the log session in which that connection sends commands. When a log session ends, some of its
+ *                   commands may be lost, so commands from the next one are refused: a change is never applied without
+ *                   its predecessors.
+ * @param deadlineNs the expiry time, on the session clock.
+ * @param isLost     whether the session is unusable and only waits to expire, because its client may have seen changes
+ *                   that the tree no longer has.
  */
-@SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record Session(
     long id, byte[] password, int timeoutMs, long attachment, long logSession, long deadlineNs, boolean isLost)
 {

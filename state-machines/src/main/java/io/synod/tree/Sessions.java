@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.store.engine.LeaseClock;
 
-/** All sessions, and when each ends if its client is not heard any more. */
+/** All sessions, indexed by id and by expiry time. */
 final class Sessions
 {
     private final LeaseClock clock = new LeaseClock();
@@ -34,19 +34,19 @@ final class Sessions
         return byId.isEmpty();
     }
 
-    /** In the order of their numbers. */
+    /** Returns the sessions in id order. */
     Collection<Session> all()
     {
         return byId.values();
     }
 
-    /** Null if there is none. */
+    /** Returns null if there is no such session. */
     Session get(final long id)
     {
         return byId.get(id);
     }
 
-    /** Adds a session, or replaces the one with its number. */
+    /** Adds a session, or replaces the one with the same id. */
     void put(final Session session)
     {
         remove(session.id());
@@ -65,19 +65,19 @@ final class Sessions
         }
     }
 
-    /** Its client was heard: the session lives for its whole time again. */
+    /** Resets the session's timeout after contact with its client. */
     void touch(final Session session)
     {
         put(session.until(clock.nowNs() + TimeUnit.MILLISECONDS.toNanos(session.timeoutMs())));
     }
 
-    /** The next session whose time is over; null if there is none. */
+    /** Returns the next expired session, or null. */
     Session ended()
     {
         return byDeadline.isEmpty() || byDeadline.first().deadlineNs() > clock.nowNs() ? null : byDeadline.first();
     }
 
-    /** No client can go on with any session. They end after their whole time, so that each client knows it first. */
+    /** Makes all sessions unusable. They expire only after a full timeout, so that each client notices first. */
     void loseAll()
     {
         for (final Session session : List.copyOf(byId.values()))

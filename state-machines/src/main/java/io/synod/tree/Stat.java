@@ -4,16 +4,16 @@ package io.synod.tree;
 import io.synod.annotation.Internal;
 
 /**
- * What clients are told of a node beside its data.
+ * A node's metadata, as in ZooKeeper.
  *
- * @param czxid    of the transaction that created it.
- * @param mzxid    of the last one that set its data.
- * @param ctime    milliseconds since 1970, as {@code mtime}.
+ * @param czxid    the transaction that created the node.
+ * @param mzxid    the last transaction that set its data.
+ * @param ctime    milliseconds since 1970, like {@code mtime}.
  * @param version  how many times its data was set.
- * @param cversion how many times children were created and deleted.
- * @param aversion how many times its access list was set.
- * @param owner    the session with which it ends; 0 if there is none. {@link NodeOwner} has other values.
- * @param pzxid    of the last transaction that created or deleted a child.
+ * @param cversion how many times children were created or deleted.
+ * @param aversion how many times its ACL was set.
+ * @param owner    the session that owns an ephemeral node; 0 if none. {@link NodeOwner} defines other values.
+ * @param pzxid    the last transaction that created or deleted a child.
  */
 @Internal
 public record Stat(
@@ -29,7 +29,7 @@ public record Stat(
     int children,
     long pzxid)
 {
-    /** What clients see: they know of sessions alone. */
+    /** Returns the stat for clients, which see only session ids as owners. */
     public Stat visible()
     {
         return owner >= 0 ? this : new Stat(

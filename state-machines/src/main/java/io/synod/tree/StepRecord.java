@@ -10,7 +10,7 @@ import io.synod.tree.Applied.SessionState;
 import io.synod.tree.NodeChange.Kind;
 import io.synod.tree.TreeRequest.Origin;
 
-/** A step of a {@link TreeMachine} as copies of its tree get it: what watchers are told, and the nodes as they are. */
+/** Encodes a step of a {@link TreeMachine} for copies of the tree: the changed nodes and the watch events. */
 final class StepRecord
 {
     private StepRecord()
@@ -39,7 +39,7 @@ final class StepRecord
         return out.toBytes();
     }
 
-    /** Data is left out if it has stayed: a node may have much, and get many children. */
+    /** Omits unchanged data: a node with much data may gain many children. */
     private static void writeNode(final RecordWriter out, final byte[] key, final Znode old, final Znode node)
     {
         if (old == node)
@@ -77,7 +77,7 @@ final class StepRecord
         }
     }
 
-    /** Brings a copy to the state behind a step, though it may lack nodes yet. */
+    /** Applies a step's node changes to a copy, which may still be incomplete. */
     static void readNodes(final RecordReader in, final Tree tree)
     {
         tree.leap(in.readLong());
@@ -89,7 +89,7 @@ final class StepRecord
         }
     }
 
-    /** Null if only a part of it comes, and the rest is to come yet. */
+    /** Returns null if the data was omitted and the copy lacks the node. The full node arrives later. */
     private static Znode readNode(final RecordReader in, final byte[] key, final Znode old)
     {
         final Stat stat = in.readStat();
@@ -99,7 +99,7 @@ final class StepRecord
             old == null ? null : old.withAllButData(acl, stat, creations);
     }
 
-    /** What stands behind the nodes. */
+    /** Reads the fields that follow the nodes. */
     static Applied readRest(final RecordReader in, final TreeView view)
     {
         return new Applied(view, in.readBoolean() ? new Origin(in.readLong(), in.readLong()) : null, in.readInt(),

@@ -8,15 +8,15 @@ import java.util.function.Predicate;
 
 import io.synod.store.engine.KeyTree;
 
-/** All nodes. Each change has the number of its transaction, the zxid, which only grows. */
+/** All nodes. Each change carries its transaction id, the zxid, which only increases. */
 final class Tree
 {
-    /** What is there from the beginning. Clients ask for some of these. */
+    /** The nodes that exist from the start. Clients read some of them. */
     private static final List<String> FIRST =
         List.of("/", "/zookeeper", TreeRequest.MEMBERS_PATH, "/zookeeper/quota");
     private static final long FIRST_ZXID = 1L << 32;
 
-    /** What can be taken back. */
+    /** The state to which a rollback returns. */
     private record Saved(
         KeyTree<Znode> nodes, KeyTree<OwnedPath> owned, long digest, long nodeCount, long size, long heap)
     {
@@ -30,7 +30,7 @@ final class Tree
     private long size;
     private long heap;
     private Saved saved;
-    /** Since they were taken last. Some may be there more than once, or as they were. */
+    /** Keys changed since the last {@link #takeChangedKeys}. May include duplicates and unchanged nodes. */
     private List<byte[]> changedKeys = new ArrayList<>();
 
     Tree()
@@ -61,7 +61,7 @@ final class Tree
         return ++zxid;
     }
 
-    /** Leaves a gap, because clients may know greater numbers than this state. */
+    /** Advances the zxid, because clients may have seen higher zxids than this state has. */
     void leap(final long newZxid)
     {
         zxid = Math.max(zxid, newZxid);
@@ -72,25 +72,25 @@ final class Tree
         return digest + zxid;
     }
 
-    /** What all nodes take, about. */
+    /** Approximate heap bytes of all nodes. */
     long heapBytes()
     {
         return heap;
     }
 
-    /** How many nodes there are beside the first ones. */
+    /** The number of nodes, excluding the initial ones. */
     long ownNodes()
     {
         return nodeCount - FIRST.size();
     }
 
-    /** Null if there is none. */
+    /** Returns null if there is no such node. */
     Znode get(final String path)
     {
         return nodes.get(TreePath.keyOf(path));
     }
 
-    /** All changes that follow can be taken back together. */
+    /** Sets the savepoint to which {@link #takeBack} rolls back. */
     void save()
     {
         saved = new Saved(nodes.freeze(), owned.freeze(), digest, nodeCount, size, heap);
@@ -130,7 +130,7 @@ final class Tree
         }
     }
 
-    /** Adds a child to a node that is there. */
+    /** Adds a child to an existing node. */
     void add(final String path, final Znode node)
     {
         final Znode parent = get(TreePath.parentOf(path));
@@ -138,7 +138,7 @@ final class Tree
         insert(node);
     }
 
-    /** Adds a child that its parent has counted among those that were ever created. */
+    /** Adds a child that is already included in its parent's count of creations. */
     void addCounted(final String path, final Znode node)
     {
         final Znode parent = get(TreePath.parentOf(path));
@@ -177,13 +177,13 @@ final class Tree
         }
     }
 
-    /** Null if there is none. */
+    /** Returns null if there is no such node. */
     Znode find(final byte[] key)
     {
         return nodes.get(key);
     }
 
-    /** Replaces a node by its copy from elsewhere; null means no node. The parent is copied separately. */
+    /** Replaces a node with its copy from a member; null means no node. The parent is copied separately. */
     void copy(final Znode old, final Znode next)
     {
         if (old != null && next != null && old.owner() == next.owner())
@@ -212,7 +212,7 @@ final class Tree
         return TreeView.ownedBy(owned, session);
     }
 
-    /** Containers, and nodes with a time to live. */
+    /** Returns the paths of container and TTL nodes. */
     List<String> mortal()
     {
         final List<String> paths = new ArrayList<>();
@@ -225,7 +225,7 @@ final class Tree
         return new TreeView(nodes.freeze(), owned.freeze(), step, zxid, nodeCount, size);
     }
 
-    /** Replaces all, by nodes that come in the order of their keys. */
+    /** Replaces all nodes. The new ones arrive in key order. */
     void restore(final long newZxid, final Consumer<Consumer<Znode>> newNodes)
     {
         nodes = new KeyTree<>();

@@ -19,16 +19,16 @@ import io.synod.failure.Reason;
 import io.synod.tree.TreeRequest.Position;
 
 /**
- * Copies the tree into a process without a member, and goes on with each step. It asks one member at a time, and the
- * next one if that is lost. A command once a second says that the tree is copied, and shows how far the copy should be.
- * All is done on one thread.
+ * Keeps a copy of the tree in a process that hosts no member. It queries one member at a time, and fails over to the
+ * next. Once a second it submits a command that keeps the members retaining steps, and whose result shows which step
+ * the copy should have reached. Everything runs on one thread.
  */
 @Internal
 public final class TreeCopy implements AutoCloseable
 {
     private static final long RETRY_MS = 100;
     private static final long PAUSE_MS = 5;
-    /** Without news, members hold an answer back for longer, unless they are asked too much. */
+    /** When nothing has changed, members hold a query for longer than this, unless they have too many queries. */
     private static final long HELD_BACK_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_AGE_MS = 4_000;
 
@@ -40,26 +40,26 @@ public final class TreeCopy implements AutoCloseable
     private final CompletableFuture<Void> found = new CompletableFuture<>();
     private boolean isClosed;
     private boolean isFollowing;
-    /** Of the last query: answers to earlier ones are not wanted any more. */
+    /** The number of the latest query. Responses to earlier queries are ignored. */
     private long asked;
-    /** The member that is asked must have this command. */
+    /** The queried member must have applied this sequence. */
     private long leastSequence;
-    /** The last one that a command has made, and when that was sent. */
+    /** The step made by the latest follow command. {@code sentNs} is when that command was sent. */
     private long stepToReach = Long.MAX_VALUE;
     private long sentNs;
-    /** The copy has all that had happened then. */
+    /** The copy includes everything that happened before this time. */
     private long currentNs;
 
     /**
-     * Copies nothing yet. The log takes the tree's own commands and queries, and stays open. The loop runs one task at
-     * a time, and the clock is monotonic.
+     * Does not start copying. The log must accept the tree's commands and queries, and is not closed by this class. The
+     * loop must run one task at a time, and the clock must be monotonic.
      */
     public TreeCopy(final OrderedLog log, final ScheduledExecutorService loop, final NanoClock clock)
     {
         this(log, loop, clock, MAX_AGE_MS);
     }
 
-    /** With another time after which a copy is too old. */
+    /** Also sets the age at which the copy counts as stale. */
     TreeCopy(
         final OrderedLog log, final ScheduledExecutorService loop, final NanoClock clock, final long maxAgeMs)
     {
@@ -71,8 +71,8 @@ public final class TreeCopy implements AutoCloseable
     }
 
     /**
-     * Begins to copy, and tells the follower each step. {@link TreeFollower#onReplaced} is called when the copy becomes
-     * whole, and when it stops being whole.
+     * Starts copying, and passes each step to the follower. {@link TreeFollower#onReplaced} is called when the copy
+     * becomes complete, and when it is discarded.
      */
     public void start(final TreeFollower follower)
     {
@@ -83,13 +83,13 @@ public final class TreeCopy implements AutoCloseable
         });
     }
 
-    /** Done when a leader has answered; failed if the members have no tree, or this process no right to it. */
+    /** Completes when a leader has responded. Fails if the members host no tree, or this process lacks the rights. */
     public CompletableFuture<Void> found()
     {
         return found;
     }
 
-    /** Whether the copy shows all but what has happened in the last seconds. Call this on the loop. */
+    /** Whether the copy is complete and at most a few seconds stale. Call this on the loop. */
     public boolean isCurrent()
     {
         return copy.isWhole() && clock.nanoTime() - currentNs < maxAgeNs;
@@ -101,7 +101,7 @@ public final class TreeCopy implements AutoCloseable
         return copy.clusterVersion();
     }
 
-    /** Ends all. The loop may end after this. */
+    /** Stops copying. The loop may be shut down afterwards. */
     @Override
     public void close()
     {
@@ -116,7 +116,7 @@ public final class TreeCopy implements AutoCloseable
         }
         catch (final RejectedExecutionException ex)
         {
-            // The loop has ended, and this with it.
+            // The loop has shut down, so copying has stopped too.
         }
     }
 
@@ -128,7 +128,7 @@ public final class TreeCopy implements AutoCloseable
         }
     }
 
-    /** Asks, and hands over the answer unless it comes too late. */
+    /** Sends a request and passes its outcome to {@code next} on the loop, unless the copy is closed by then. */
     private <T> void call(final Supplier<CompletableFuture<T>> query, final BiConsumer<T, Throwable> next)
     {
         CompletableFuture<T> answer;
@@ -138,7 +138,7 @@ public final class TreeCopy implements AutoCloseable
         }
         catch (final RuntimeException ex)
         {
-            // This process has no right to ask, or the log was closed.
+            // This process lacks the rights, or the log was closed.
             found.completeExceptionally(ex);
             answer = CompletableFuture.failedFuture(ex);
         }
@@ -189,7 +189,7 @@ public final class TreeCopy implements AutoCloseable
         leastSequence = copy.sequence();
         if (!isFollowing)
         {
-            // Only now is it sure that there is a tree. Members without one must not get commands for it.
+            // Only now is the tree known to exist. Members without one must not receive its commands.
             isFollowing = true;
             follow();
         }
@@ -204,7 +204,7 @@ public final class TreeCopy implements AutoCloseable
         }
     }
 
-    /** The cluster may have been replaced, and have fewer commands. */
+    /** Resets the required sequence, because the cluster may have been replaced by one with fewer commands. */
     private void onFailure(final Throwable ex)
     {
         leastSequence = 0;
@@ -238,7 +238,8 @@ public final class TreeCopy implements AutoCloseable
     {
         if (step <= before)
         {
-            // This command makes a step, so that was another cluster, and the query may wait for its commands.
+            // The command always makes a step, so the copy came from another cluster. The pending query may be waiting
+            // for a sequence of that cluster.
             copy.forget();
             leastSequence = 0;
             ask();

@@ -3,16 +3,16 @@ package io.synod.tree;
 
 import io.synod.annotation.Internal;
 
-/** Why a change was refused: the numbers that ZooKeeper's clients know. */
+/** Error codes, with the values that ZooKeeper clients know. */
 @Internal
 public final class TreeError
 {
     public static final int OK = 0;
-    /** Of those steps of a failed multi that were not looked at. */
+    /** The result of the operations that a failed multi did not reach. */
     public static final int RUNTIME_INCONSISTENCY = -2;
     public static final int UNIMPLEMENTED = -6;
     public static final int BAD_ARGUMENTS = -8;
-    /** Of an import, while another one is half done. Clients never see it. */
+    /** An import was refused because another one is incomplete. Clients never see this code. */
     public static final int OTHER_IMPORT = -14;
     public static final int NO_NODE = -101;
     public static final int NO_AUTH = -102;
@@ -22,7 +22,7 @@ public final class TreeError
     public static final int NOT_EMPTY = -111;
     public static final int SESSION_EXPIRED = -112;
     public static final int INVALID_ACL = -114;
-    /** The session goes on at another connection. */
+    /** The session has moved to another connection. */
     public static final int SESSION_MOVED = -118;
     /** There is no heap for more nodes and data. */
     public static final int QUOTA_EXCEEDED = -125;

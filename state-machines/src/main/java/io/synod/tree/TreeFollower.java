@@ -3,13 +3,13 @@ package io.synod.tree;
 
 import io.synod.annotation.Internal;
 
-/** Learns each step of a {@link TreeMachine}, on the thread that applies it: hand it on, and return. */
+/** Receives each step of a {@link TreeMachine} on the applier thread. Hand the work off and return quickly. */
 @Internal
 public interface TreeFollower
 {
     /** Called for each step, in their order. */
     void onApplied(Applied applied);
 
-    /** Steps were missed, because the state came from elsewhere: all that was known of it may be wrong. */
+    /** Called when the state was replaced and steps were missed. Anything derived from the old state may be wrong. */
     void onReplaced();
 }

@@ -11,21 +11,21 @@ import io.synod.tree.TreeRequest.ForeignNode;
 import io.synod.tree.TreeRequest.Import;
 
 /**
- * Takes over the tree of a ZooKeeper, with its figures. It comes in parts, and the tree must be empty before the first
- * one. Until the last one is there, a node says which tree it is, and how many nodes have come.
+ * Imports a ZooKeeper tree with its stats. The import arrives in parts, and the tree must be empty before the first.
+ * Until the last part, a marker node records the source and the number of nodes imported.
  */
 final class TreeImport
 {
-    /** Its data names the source, and its version is how many nodes are there. */
+    /** The marker node. Its data names the source, and its version counts the imported nodes. */
     static final String MARK = "/zookeeper/import";
 
     private static final List<Acl> MARK_ACL = List.of(new Acl(Acl.READ, Identity.ANYONE));
-    /** Far enough from the end that nobody gets there. */
+    /** Low enough that zxids never overflow. */
     private static final long MAX_ZXID = 1L << 62;
 
     /**
-     * The result of a part. Unless {@code error}, one of {@link TreeError}, is 0, nothing has changed. {@code number}
-     * is that of the refused node, counted over all parts, or the count that the error is about.
+     * The result of a part. Nothing has changed unless {@code error}, a {@link TreeError} code, is 0. {@code number} is
+     * the index of the refused node across all parts, or the count that the error refers to.
      */
     record Result(int error, int number, List<NodeChange> changes)
     {
@@ -91,7 +91,7 @@ final class TreeImport
         final List<Acl> acl = Acl.shared(node.acl());
         if (old != null && Tree.isReserved(path))
         {
-            // Numbers that were given here before do not come again either.
+            // Sequence suffixes that this node has already issued must not be reused either.
             tree.replace(old, Znode.restored(key, node.data(), acl, stat, Math.max(old.creations(), stat.cversion()))
                 .withFirstChildren(old.children()));
             changes.add(new NodeChange(Kind.DATA_CHANGED, path, tree.zxid(), acl, null));

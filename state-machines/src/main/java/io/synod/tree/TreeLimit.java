@@ -11,9 +11,9 @@ import io.synod.store.engine.HeapShare;
 import io.synod.store.engine.ShareLimit;
 
 /**
- * Keeps the tree within its share of the heap. Above it, changes that create nodes, or set data or access lists, are
- * refused; all else goes on, new sessions too, because clients need them to delete. It also decides which commands the
- * credentials of a Synod client allow.
+ * Keeps the tree within its share of the heap. Above the limit, changes that create nodes or set data or ACLs are
+ * refused. Everything else still works, including new sessions, which clients need in order to delete nodes. Also
+ * checks commands against the credentials of Synod clients.
  */
 final class TreeLimit extends ShareLimit
 {

@@ -18,10 +18,10 @@ import io.synod.store.engine.LeaseClock;
 import io.synod.tree.Applied.SessionState;
 import io.synod.tree.TreeRequest.Origin;
 
-/** The state machine with the tree and its sessions. Each member of the cluster hosts one. */
+/** The state machine that holds the tree and its sessions. Each member of the cluster hosts one. */
 public final class TreeMachine implements ReplicatedStateMachine
 {
-    /** By which members and their clients know it beside others. */
+    /** Identifies this state machine among others that a member hosts. */
     public static final String NAME = "tree";
 
     private static final long SESSIONS_TIMER = 1;
@@ -29,13 +29,13 @@ public final class TreeMachine implements ReplicatedStateMachine
     private static final long MORTAL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_ENDED = 1 << 8;
     private static final int MAX_SHORT_LENGTH = 4 << 10;
-    /** So little that no command waits long for an answer to be made. */
+    /** Small enough that building a response does not delay commands for long. */
     private static final int MAX_COPIED_BYTES = 1 << 18;
-    /** What recent steps may take of the heap. */
+    /** Retained steps may use the heap size divided by this. */
     private static final int PART_OF_HEAP = 64;
-    /** Counted from here, seconds fit into the upper half of a zxid until 2088. */
+    /** The epoch for time-based zxids: seconds since then fit into the upper half of a zxid until 2088. */
     private static final long SECONDS_FROM = 1_577_836_800L;
-    /** More transactions than there are behind a backup, for a clock that was set back. */
+    /** Exceeds the number of transactions after any backup. Applies if the clock was set back. */
     private static final long RESTORED_GAP = 1L << 32;
 
     private final Tree tree = new Tree();
@@ -47,11 +47,11 @@ public final class TreeMachine implements ReplicatedStateMachine
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[2 * Long.BYTES + 2 * Integer.BYTES]);
     private Timers timers;
     private long step;
-    /** Of the command that is applied now, for its answer. */
+    /** The outcome of the current command, for its response. */
     private int error;
     private int number;
     private boolean hasMortal;
-    /** Of the log, in which the present command was sent. */
+    /** The log session in which the current command was sent. */
     private long logSession;
     private volatile TreeFollower follower;
 
@@ -60,7 +60,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         this(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_COPIED_BYTES);
     }
 
-    /** For copies of the tree, keeps at most {@code mostKept} bytes and answers with {@code mostTold} at a time. */
+    /** For copies of the tree, retains at most {@code mostKept} bytes and sends {@code mostTold} per response. */
     TreeMachine(final long mostKept, final int mostTold)
     {
         recent = new RecentSteps(mostKept);
@@ -79,7 +79,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         return machine;
     }
 
-    /** Sets the one follower that is told each step from now on; null for none. */
+    /** Sets the single follower that receives each step from now on; null for none. */
     @Internal
     public void follow(final TreeFollower newFollower)
     {
@@ -138,7 +138,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         answer(reply);
     }
 
-    /** A new session has the zxid as its number, and the step as its attachment. */
+    /** The response also identifies a new session: its id is the zxid, and its attachment is the step. */
     private void answer(final Reply reply)
     {
         answer.putLong(0, step, ByteOrder.BIG_ENDIAN);
@@ -184,7 +184,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Several members may say the same. */
+    /** Does nothing if the list is unchanged, because several members may publish the same one. */
     private void showMembers(final Origin origin, final String list, final long timeMs)
     {
         if (!TreeRequest.isShown(list, tree.freeze(step)))
@@ -221,7 +221,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** For copies of the tree in other processes. */
+    /** Serves copies of the tree in other processes. */
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
@@ -268,7 +268,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** What comes from a connection that has lost its session to another one, or may have lost an earlier change. */
+    /** Returns an error code if the connection has lost its session, or may have lost an earlier change. */
     private int refusalOf(final long id, final long attachment)
     {
         final Session session = sessions.get(id);
@@ -287,7 +287,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         tell(origin, refusal, List.of(), refusal == TreeError.OK ? SessionState.ended(id) : null);
     }
 
-    /** All nodes of a session go in one transaction. */
+    /** Ends a session, and deletes its ephemeral nodes in one transaction. */
     private void end(final long id)
     {
         sessions.remove(id);
@@ -380,7 +380,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Deletes those of the containers and TTL nodes that have expired. */
+    /** Deletes the given container and TTL nodes if they have expired. */
     private void sweep(final List<String> paths, final long timeMs)
     {
         for (final String path : paths)
@@ -395,7 +395,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** What clients have seen since the backup is gone, so their sessions are lost, and zxids jump far ahead. */
+    /** Changes after the backup are lost, but clients may have seen them: voids all sessions and advances the zxid. */
     @Override
     public void onRestored(final long timeNs)
     {
@@ -438,7 +438,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         tellReplaced();
     }
 
-    /** For tests of the state itself. */
+    /** For tests. */
     TreeView view()
     {
         return tree.freeze(step);

@@ -5,26 +5,26 @@ import java.util.List;
 
 import io.synod.annotation.Internal;
 
-/** A change of the tree, or a condition beside others. */
+/** An operation on the tree: a change, or a version check within a multi. */
 @Internal
 public sealed interface TreeOp
 {
-    /** Stands for any version of a node. */
+    /** Matches any version of a node. */
     int ANY_VERSION = -1;
 
     String path();
 
-    /** How long a node stays. */
+    /** How long a node lives. */
     enum Lifetime
     {
         PERSISTENT, EPHEMERAL, CONTAINER, TTL
     }
 
     /**
-     * Creates a node. If it is sequential, a number is added to the path, greater than that of all earlier children.
-     * {@code ttlMs} is 0 unless the lifetime is {@link Lifetime#TTL}.
+     * Creates a node. A sequential node gets a numeric suffix that is greater than any earlier sibling's. {@code ttlMs}
+     * is 0 unless the lifetime is {@link Lifetime#TTL}.
      */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Create(String path, byte[] data, List<Acl> acl, Lifetime lifetime, boolean isSequential, long ttlMs)
         implements TreeOp
     {
@@ -36,12 +36,12 @@ public sealed interface TreeOp
     }
 
     /** Replaces the data of a node. */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record SetData(String path, byte[] data, int version) implements TreeOp
     {
     }
 
-    /** Replaces the access list of a node. */
+    /** Replaces the ACL of a node. */
     record SetAcl(String path, List<Acl> acl, int version) implements TreeOp
     {
     }

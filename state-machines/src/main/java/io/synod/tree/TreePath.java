@@ -4,8 +4,8 @@ package io.synod.tree;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Names of nodes, such as {@code /app/config}. In the tree, a node has a key that keeps the children of one node beside
- * each other: the path of the parent, a zero, and its own name.
+ * Node paths, such as {@code /app/config}, and their keys. A key is the parent's path, a zero byte and the node's name,
+ * so that siblings are adjacent in key order.
  */
 final class TreePath
 {
@@ -45,7 +45,7 @@ final class TreePath
         return true;
     }
 
-    /** Whether a name is one dot, or two. */
+    /** Whether a name is "." or "..". */
     private static boolean isRelative(final String path, final int from, final int limit)
     {
         return path.charAt(from) == '.' &&
@@ -57,7 +57,7 @@ final class TreePath
         return c > 0x1f && (c < 0x7f || c > 0x9f) && (c < 0xd800 || c > 0xf8ff) && c < 0xfff0;
     }
 
-    /** The root has none: ask for it with another path. */
+    /** Must not be called with the root, which has no parent. */
     static String parentOf(final String path)
     {
         final int slash = path.lastIndexOf('/');
@@ -95,19 +95,19 @@ final class TreePath
         return new String(key, at, key.length - at, StandardCharsets.UTF_8);
     }
 
-    /** All keys of children are from this one on. */
+    /** The inclusive lower bound of the children's keys. */
     static byte[] firstChildOf(final String path)
     {
         return behind(path, 0);
     }
 
-    /** No key of a child is from this one on. */
+    /** The exclusive upper bound of the children's keys. */
     static byte[] childLimitOf(final String path)
     {
         return behind(path, 1);
     }
 
-    /** Keys of what is below the children are from here on, and below the next method's. */
+    /** The inclusive lower bound of the keys of all descendants below the children. */
     static byte[] firstBelowChildrenOf(final String path)
     {
         return behind(path, '/');

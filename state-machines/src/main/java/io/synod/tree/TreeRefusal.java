@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
-/** Ends a change that is not allowed, before anything of it is done. */
+/** Aborts an operation before it has changed anything. */
 final class TreeRefusal extends RuntimeException
 {
     /** One of {@link TreeError}. */

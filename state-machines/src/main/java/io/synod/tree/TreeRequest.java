@@ -8,9 +8,9 @@ import io.synod.annotation.Internal;
 import io.synod.tree.TreeOp.Lifetime;
 
 /**
- * Commands for a {@link TreeMachine}. Each command begins with a byte for its kind, and with who sends it
- * and its number there, by which a {@link TreeFollower} knows its own. The kinds and their fields never change, because
- * members apply old logs again.
+ * Commands for a {@link TreeMachine}. Each begins with a kind byte and an {@link Origin}, by which a
+ * {@link TreeFollower} recognizes its own commands. Kinds and their fields never change, because members replay old
+ * logs.
  * <p>
  * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. Commands that it would
  * apply differently say so in their Javadoc, and must not be sent until every member runs a later release.
@@ -18,27 +18,27 @@ import io.synod.tree.TreeOp.Lifetime;
 @Internal
 public final class TreeRequest
 {
-    /** Does nothing but a step, and its answer says that there is a tree. */
+    /** A no-op that makes a step. Its response shows that the members host a tree. */
     static final int HELLO = 1;
     static final int OPEN = 2;
     static final int ATTACH = 3;
     static final int TOUCH = 4;
     static final int CLOSE = 5;
     static final int CHANGE = 6;
-    /** Stands in the log for a change that the members have no heap for. */
+    /** Replaces a change in the log when the members have no heap for it. */
     static final int NO_ROOM = 7;
-    /** A member tells how much heap it can give to the tree. */
+    /** A member reports its heap limit for the tree. */
     static final int LIMIT = 8;
-    /** Nodes of another tree. */
+    /** Imports nodes from another tree. */
     static final int IMPORT = 9;
-    /** As {@link #HELLO}, and lets all members keep their steps for a minute, for those that copy the tree. */
+    /** Like {@link #HELLO}, but also makes all members retain their steps for a minute, for copies of the tree. */
     static final int FOLLOW = 10;
 
-    /** Who the members are, for clients that ask. Greater than the kinds before it, of which one is to come. */
+    /** Publishes the member list for clients. */
     static final int MEMBERS = 11;
     /** Deletes emptied containers and expired TTL nodes now, ahead of the timer. */
     static final int SWEEP = 12;
-    /** Stands in the log for a command that the sender's credentials do not allow. */
+    /** Replaces a command in the log when the sender's credentials do not allow it. */
     static final int FORBIDDEN = 13;
     /** No release knows this kind, so all members answer it with {@link TreeError#UNIMPLEMENTED}. */
     static final int UNKNOWN = 0;
@@ -55,17 +55,17 @@ public final class TreeRequest
     private static final int SET_ACL = 4;
     private static final int CHECK = 5;
 
-    /** Behind the list of members: the transaction that has written it. */
+    /** Follows the member list, and precedes the zxid of the transaction that wrote the list. */
     static final String VERSION = "version=";
 
-    /** Who sends a command, and its number there. */
+    /** The sender of a command, and the sender's number for it. */
     public record Origin(long sender, long number)
     {
     }
 
     /**
-     * Changes that are done all or not at all. All are refused if the connection's attachment is no longer that of the
-     * session. In a multi, each has a result of its own.
+     * Operations that are applied atomically. All are refused if the connection's attachment no longer matches the
+     * session's. In a multi, each operation has its own result.
      */
     public record Change(
         long session, long attachment, List<Identity> identities, boolean isMulti, List<TreeOp> ops)
@@ -73,12 +73,11 @@ public final class TreeRequest
     }
 
     /**
-     * Nodes of another tree, which keep their stats. All parts are sent in order, and each is applied as a whole or not
-     * at all.
+     * One part of an import. Nodes keep their stats. Parts are sent in order, and each is applied atomically.
      *
-     * @param source names the tree. The members take no part of another one before the last part of this one.
-     * @param zxid   greater than any that clients of that tree know.
-     * @param from   how many nodes are in the parts before.
+     * @param source names the source tree. Parts from another source are refused until this import is complete.
+     * @param zxid   greater than any zxid that clients of the source have seen.
+     * @param from   the number of nodes in the preceding parts.
      * @param nodes  each after its parent.
      */
     public record Import(String source, long zxid, int from, boolean isLast, List<ForeignNode> nodes)
@@ -86,10 +85,10 @@ public final class TreeRequest
     }
 
     /**
-     * A node as another tree had it. The {@code cversion} of its stat is how many children were ever created, as
-     * ZooKeeper keeps it on disk. The number of children and the length are ignored.
+     * A node to import. Its stat's {@code cversion} counts the children ever created, as in ZooKeeper's disk format.
+     * The stat's child count and data length are ignored.
      */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     public record ForeignNode(String path, byte[] data, List<Acl> acl, Stat stat)
     {
         private static ForeignNode read(final RecordReader in)
@@ -126,7 +125,7 @@ public final class TreeRequest
         return begin(OPEN, origin).writeBytes(password).writeInt(timeoutMs).toBytes();
     }
 
-    /** Goes on with a session at another connection. */
+    /** Resumes a session on another connection. */
     public static byte[] attach(
         final Origin origin, final long session, final byte[] password, final int timeoutMs)
     {
@@ -151,13 +150,13 @@ public final class TreeRequest
         return begin(SWEEP, origin).toBytes();
     }
 
-    /** Clients of these sessions were heard. */
+    /** Resets the timeouts of these sessions. */
     public static byte[] touch(final Origin origin, final List<Long> sessions)
     {
         return begin(TOUCH, origin).writeList(sessions, RecordWriter::writeLong).toBytes();
     }
 
-    /** Ends a session, with its nodes. */
+    /** Ends a session and deletes its ephemeral nodes. */
     public static byte[] close(final Origin origin, final long session, final long attachment)
     {
         return begin(CLOSE, origin).writeLong(session).writeLong(attachment).toBytes();
@@ -184,7 +183,7 @@ public final class TreeRequest
             .writeList(change.ops, TreeRequest::write);
     }
 
-    /** Its answer says whether it was done, and how many nodes have come from that tree. */
+    /** Imports one part. The response reports the outcome, and the number of nodes imported from that source. */
     public static byte[] importNodes(final Origin origin, final Import part)
     {
         return begin(IMPORT, origin).writeText(part.source).writeLong(part.zxid).writeInt(part.from)
@@ -198,7 +197,7 @@ public final class TreeRequest
         return begin(MEMBERS, origin).writeText(list).toBytes();
     }
 
-    /** Whether the members that clients see are those of a list. */
+    /** Whether the published member list equals the given one. */
     public static boolean isShown(final String list, final TreeView view)
     {
         return new String(view.find(MEMBERS_PATH).data(), StandardCharsets.UTF_8).startsWith(list + VERSION);
@@ -209,7 +208,7 @@ public final class TreeRequest
         return begin(LIMIT, new Origin(0, 0)).writeInt(memberId).writeLong(bytes).toBytes();
     }
 
-    /** A command without fields, from the same origin as another one if that has one. */
+    /** Builds a command without fields to replace another one, keeping its origin if that can be read. */
     static byte[] inPlaceOf(final RecordReader command, final int kind)
     {
         try
@@ -224,8 +223,8 @@ public final class TreeRequest
     }
 
     /**
-     * What replaces a command when there is no heap for more. Null if it may run anyway, or cannot be read: it is
-     * refused for that.
+     * Returns the replacement for a command when the heap limit is reached. Returns null if the command may run anyway,
+     * or is malformed and will be refused for that reason.
      */
     static byte[] refusalOf(final RecordReader command)
     {
@@ -246,7 +245,7 @@ public final class TreeRequest
         }
     }
 
-    /** A node can always be opened to everybody: that may be needed to delete what is below it. */
+    /** Setting the open ACL never counts as growth, because it may be needed to delete a node's children. */
     private static boolean grows(final TreeOp op)
     {
         return op instanceof TreeOp.Create ||
@@ -267,8 +266,8 @@ public final class TreeRequest
     }
 
     /**
-     * The answer to each command: how far the tree is, and one of {@link TreeError} for the command as a whole.
-     * {@code number} is 0 except for an import: how many nodes have come, or which one was refused.
+     * The response to every command: the tree's step and zxid, and a {@link TreeError} code for the whole command.
+     * {@code number} is 0 except for an import, where it is the count of imported nodes or the refused node's index.
      */
     public record Position(long step, long zxid, int error, int number)
     {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import io.synod.ReplicatedStateMachine.Snapshot;
 
 /**
- * The whole state as a stream of records, each behind its length:
+ * The whole state as a stream of length-prefixed records:
  * <pre>
  *   format, head, sessions, nodes in the order of their keys, an empty record
  * </pre>
@@ -23,7 +23,7 @@ final class TreeSnapshot
 {
     private static final int FORMAT = 1;
 
-    /** Numbers that the machine itself keeps. */
+    /** The fields that belong to {@link TreeMachine} itself. */
     record Head(long step, boolean hasMortal)
     {
     }
@@ -153,7 +153,7 @@ final class TreeSnapshot
         try
         {
             final int length = in.readInt();
-            // This allocates only for the bytes that are there.
+            // Allocates only for the bytes actually present, whatever the length claims.
             final byte[] record = in.readNBytes(Math.max(0, length));
             if (record.length != length)
             {

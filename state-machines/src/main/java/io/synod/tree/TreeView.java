@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import io.synod.annotation.Internal;
 import io.synod.store.engine.KeyTree;
 
-/** The tree as it was after some step. Any thread may read it. */
+/** An immutable view of the tree after some step. Any thread may read it. */
 @Internal
 public final class TreeView
 {
@@ -37,13 +37,13 @@ public final class TreeView
         this.size = size;
     }
 
-    /** How many steps the machine has done: dense, the same on all members. */
+    /** The number of steps so far. Steps are numbered without gaps, identically on all members. */
     public long step()
     {
         return step;
     }
 
-    /** Of the last transaction. */
+    /** The id of the last transaction. */
     public long zxid()
     {
         return zxid;
@@ -60,7 +60,7 @@ public final class TreeView
         return size;
     }
 
-    /** Null if there is no such node, or it can have none with that path. */
+    /** Returns null if the node does not exist or the path is invalid. */
     public Znode find(final String path)
     {
         return TreePath.isValid(path) ? nodes.find(TreePath.keyOf(path)) : null;
@@ -71,7 +71,7 @@ public final class TreeView
         return nodes.find(key);
     }
 
-    /** All nodes, in the order of their keys. */
+    /** Visits all nodes in key order. */
     void forEach(final Consumer<Znode> visitor)
     {
         nodes.scan(new byte[0], null, node ->
@@ -81,7 +81,7 @@ public final class TreeView
         });
     }
 
-    /** Names of the children, in their order. */
+    /** Returns the names of the children, sorted. */
     public List<String> children(final String path)
     {
         final List<String> names = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class TreeView
         return names;
     }
 
-    /** How many nodes are below one, however deep. */
+    /** Counts all descendants of a node. */
     public int countBelow(final String path)
     {
         if (path.equals(TreePath.ROOT))
@@ -104,13 +104,13 @@ public final class TreeView
         return count[0];
     }
 
-    /** Paths of the nodes that end with a session. */
+    /** Returns the paths of a session's ephemeral nodes. */
     public List<String> ownedBy(final long session)
     {
         return ownedBy(owned, session);
     }
 
-    /** Paths of the nodes that end with sessions, by session. */
+    /** Returns the paths of all ephemeral nodes, by session. */
     public Map<Long, List<String>> ephemerals()
     {
         final Map<Long, List<String>> bySession = new LinkedHashMap<>();
@@ -119,7 +119,6 @@ public final class TreeView
         return bySession;
     }
 
-    /** How many nodes end with some session. */
     public int ephemeralCount()
     {
         final int[] count = new int[1];

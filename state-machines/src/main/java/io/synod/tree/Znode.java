@@ -7,13 +7,13 @@ import java.util.zip.CRC32C;
 import io.synod.annotation.Internal;
 import io.synod.store.engine.KeyTree;
 
-/** A node of the tree, never changed: each change makes another one. */
+/** An immutable node of the tree. Each change creates a new instance. */
 @Internal
 public final class Znode implements KeyTree.Item
 {
-    /** Of a node in memory, about, without its path, data and access list. */
+    /** Approximate heap bytes of a node, excluding its path, data and ACL. */
     private static final int OVERHEAD = 250;
-    /** Arrays from here on get a whole region of G1, which has 1 MiB unless the heap has gigabytes. */
+    /** Arrays of this size or more take a whole G1 region, which is 1 MiB unless the heap has gigabytes. */
     private static final int HUMONGOUS = (1 << 19) - 16;
     private static final int REGION = 1 << 20;
 
@@ -21,7 +21,7 @@ public final class Znode implements KeyTree.Item
     private final long czxid;
     private final long ctime;
     private final long owner;
-    // Set by those who make a copy, before anybody else sees it.
+    // Assigned only while a new instance is being built, before it is published.
     private byte[] data;
     private int checksum;
     private List<Acl> acl;
@@ -99,7 +99,7 @@ public final class Znode implements KeyTree.Item
         return next;
     }
 
-    /** -1 stands for any version in requests. */
+    /** Skips -1, which means "any version" in requests. */
     private static int following(final int version)
     {
         return version == -2 ? 0 : version + 1;
@@ -114,7 +114,7 @@ public final class Znode implements KeyTree.Item
         return next;
     }
 
-    /** Those that are there from the beginning were never counted. */
+    /** Sets the child count without counting creations, as for the initial nodes. */
     Znode withFirstChildren(final int count)
     {
         final Znode next = copy();
@@ -130,13 +130,13 @@ public final class Znode implements KeyTree.Item
         return next;
     }
 
-    /** Whether one of the two was made of the other, and the data has stayed. */
+    /** Whether one node was derived from the other without a change of data. */
     boolean hasDataOf(final Znode other)
     {
         return data == other.data && czxid == other.czxid && ctime == other.ctime && owner == other.owner;
     }
 
-    /** As it is elsewhere, where it has the same data. */
+    /** Returns a node with the same data and new metadata. */
     Znode withAllButData(final List<Acl> newAcl, final Stat stat, final int newCreations)
     {
         final Znode next = copy();
@@ -156,7 +156,7 @@ public final class Znode implements KeyTree.Item
         children = stat.children();
     }
 
-    /** As it was written to a snapshot. */
+    /** Rebuilds a node from its serialized fields. */
     static Znode restored(
         final byte[] key, final byte[] data, final List<Acl> acl, final Stat stat, final int creations)
     {
@@ -178,7 +178,7 @@ public final class Znode implements KeyTree.Item
         return TreePath.of(key);
     }
 
-    /** Must not be changed. Null if it was created so. */
+    /** Returns the data, which may be null. Do not modify the array. */
     public byte[] data()
     {
         return data;
@@ -224,13 +224,13 @@ public final class Znode implements KeyTree.Item
         return aversion;
     }
 
-    /** How many children were ever created: the number of the next one that is to have one in its name. */
+    /** How many children were ever created, which is also the suffix of the next sequential child. */
     int creations()
     {
         return creations;
     }
 
-    /** For a container or TTL node: whether it has no children and has had one, or has outlived its TTL. */
+    /** Whether a childless container has ever had a child, or a childless TTL node has outlived its TTL. */
     boolean isExpired(final long timeMs)
     {
         return children() == 0 &&
@@ -249,14 +249,14 @@ public final class Znode implements KeyTree.Item
         return (long)key.length + (data == null ? 0 : data.length);
     }
 
-    /** Bytes of heap, about. */
+    /** Approximate heap bytes. */
     long heapBytes()
     {
         return (long)OVERHEAD + key.length + Acl.heapBytesOf(acl) +
             (data == null ? 0 : data.length < HUMONGOUS ? data.length : REGION);
     }
 
-    /** For the digest of all nodes. */
+    /** This node's contribution to the tree's digest. */
     long digest()
     {
         long mixed = checksum ^ mzxid * 0x9e3779b97f4a7c15L ^ pzxid * 0xc2b2ae3d27d4eb4fL ^ czxid << 32 ^ owner;

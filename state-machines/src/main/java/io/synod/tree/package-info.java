@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A tree of nodes with ZooKeeper's rules, as a state machine: versions, sequence numbers, ephemeral nodes with their
- * sessions, access lists, and several changes as one. It knows no connections. What serves clients follows it, and
- * reads frozen views.
+ * A tree of nodes with ZooKeeper's rules, as a state machine: versions, sequential nodes, ephemeral nodes and sessions,
+ * ACLs and multi operations. It knows nothing of connections: the gateway follows its steps and reads immutable views.
  *
  * <pre>
  *   TreeRequest --&gt; the log --&gt; TreeMachine --&gt; OpRunner --&gt; Tree --&gt; KeyTree of Znodes

@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** The answer to what no state machine gets: a mark that no machine answers by chance, and a sentence. */
+/** The response to a request that addresses no state machine: a distinctive marker, followed by a message. */
 public final class NoMachine
 {
     private static final byte[] MARK = "\0synod.no-machine\0".getBytes(StandardCharsets.US_ASCII);
@@ -17,7 +17,7 @@ public final class NoMachine
     {
     }
 
-    /** Gives this answer. */
+    /** Sends this response with the given message. */
     public static void reply(final ReplicatedStateMachine.Reply reply, final String text)
     {
         final byte[] words = text.getBytes(StandardCharsets.US_ASCII);
@@ -38,7 +38,7 @@ public final class NoMachine
             "given to StateMachines.add";
     }
 
-    /** The sentence of a refusal; null if a machine has answered. */
+    /** Returns the message, or null if the response came from a state machine. */
     public static String textOf(final byte[] answer)
     {
         return answer.length < MARK.length || !Arrays.equals(answer, 0, MARK.length, MARK, 0, MARK.length) ? null :

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The answer to commands that no state machine gets, for all who may see it.
+ * The response to requests that address no state machine, shared by the code that sends it and reads it.
  *
  * <pre>
  *   StateMachines --NoMachine--&gt; MachineLog, Store, LargeMap

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Versions in the order in which they were made. New ones are added at the end, old ones removed at the beginning. */
+/** A queue of versions in creation order: new ones are appended, and the oldest are removed. */
 final class Changes
 {
     private static final int CHUNK_LENGTH = 1 << 10;
@@ -14,13 +14,13 @@ final class Changes
     /** The first chunk grows from this length, because a node may host thousands of small stores. */
     private static final int FIRST_LENGTH = 16;
 
-    /** What each commit reads of old versions is kept in arrays: the versions have long left the CPU's caches. */
+    /** Revisions and sizes have separate arrays: each commit reads them for old versions, which are not cached. */
     private static final class Chunk
     {
         private final Version[] versions;
         private final long[] revisions;
         private final long[] bytes;
-        /** Whether others read it: nothing may be taken out then. They do not look at what is added. */
+        /** Whether a frozen view shares this chunk. Removal must then copy it; the view ignores appended entries. */
         private boolean isShared;
 
         private Chunk(final Version[] versions, final long[] revisions, final long[] bytes)
@@ -36,7 +36,7 @@ final class Changes
     private int first;
     private long size;
 
-    /** What is here now, from an index on. Another thread may read it while this is changed. */
+    /** Returns a view of the versions from an index on, which another thread may read while this queue changes. */
     Changes freeze(final long index)
     {
         final long place = first + index;
@@ -53,7 +53,6 @@ final class Changes
         return size;
     }
 
-    /** The version at an index from 0 on. */
     Version get(final long index)
     {
         final long place = first + index;
@@ -116,7 +115,7 @@ final class Changes
         return oldest;
     }
 
-    /** Index of the first version that does not lie before a change; the size if all do. */
+    /** Returns the index of the first version at or after a revision and part, or the size if there is none. */
     long indexOf(final long revision, final int part)
     {
         long low = 0;

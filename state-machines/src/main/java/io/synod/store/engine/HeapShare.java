@@ -5,25 +5,25 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How much heap a state may take: what the member with the least can give. A member whose heap is filling tells the
- * others, through the log. That is not part of the state: it is repeated as long as it matters, and forgotten at a
- * restart.
+ * The heap limit of a state machine: the lowest limit of all members. A member whose heap is filling reports its limit
+ * through the log. Reports are not part of the replicated state: they are repeated while they matter, and forgotten at
+ * a restart.
  */
 public final class HeapShare
 {
-    /** The rest is for what collectors need to work, commands under way, their answers, and snapshots. */
+    /** The rest of the heap is for the garbage collector, commands in flight, responses and snapshots. */
     private static final double SHARE = 0.6;
-    /** From here on a member tells the others. */
+    /** Above this fraction of its limit, a member reports the limit to the others. */
     private static final double NEAR = 0.75;
     private static final long TELL_INTERVAL_NS = 10_000_000_000L;
     private static final long FORGET_NS = 3 * TELL_INTERVAL_NS;
-    /** A small state gets this much even if the heap is barely enough for the member. */
+    /** The minimum limit, even if the heap is barely enough for the member. */
     private static final long MIN_LIMIT = 4L << 20;
 
-    /** What a state gets even if other logs have used up the heap. Small, because there may be thousands. */
+    /** The minimum limit when other logs have used up the heap. Small, because there may be thousands of logs. */
     private static final long MIN_LOG_LIMIT = 32 << 10;
 
-    /** What a member has told, in replicated time. */
+    /** A member's reported limit, and the replicated time of the report. */
     private record Told(long limit, long timeNs)
     {
     }
@@ -33,19 +33,19 @@ public final class HeapShare
 
     private int memberId;
     private boolean isSet;
-    /** As if no other state were in this heap. */
+    /** The limit if no other state shared this heap. */
     private long mostBytes = Long.MAX_VALUE;
-    /** What other states take. */
+    /** Bytes used by the other state machines of this log. */
     private volatile long others;
     private volatile long otherLogs;
-    /** The least that other members have told. */
+    /** The lowest reported limit. */
     private volatile long toldLimit = Long.MAX_VALUE;
     private volatile long used;
     private volatile long held;
     private boolean hasTold;
     private long toldNs;
 
-    /** Sets the limit of this member, which else follows from its heap. Call it before the start. */
+    /** Overrides this member's limit, which otherwise derives from its heap size. Call this before startup. */
     public void set(final long bytes)
     {
         isSet = true;
@@ -63,7 +63,7 @@ public final class HeapShare
 
     // Called by the thread that applies commands.
 
-    /** Sets what the state takes now. */
+    /** Sets the state's current size. */
     public void onUsed(final long bytes)
     {
         used = bytes;
@@ -75,7 +75,7 @@ public final class HeapShare
         held = bytes;
     }
 
-    /** As {@link #onUsed}, and time has gone on. */
+    /** Like {@link #onUsed}, and also expires old reports. */
     public void onApplied(final long bytes, final long timeNs)
     {
         used = bytes;
@@ -94,31 +94,31 @@ public final class HeapShare
 
     // Called by other threads, too.
 
-    /** Other states in the same heap take so much, and leave the rest to this one. */
+    /** Sets the bytes used by the other state machines of this log. */
     public void onOthers(final long bytes)
     {
         others = bytes;
     }
 
-    /** The states of the node's other logs take so much. */
+    /** Sets the bytes used by the state machines of the node's other logs. */
     public void onOtherLogs(final long bytes)
     {
         otherLogs = bytes;
     }
 
-    /** What the state takes, in bytes. */
+    /** The state's size in bytes. */
     public long used()
     {
         return used;
     }
 
-    /** What other states cannot use, in bytes. */
+    /** The bytes that are unavailable to other state machines. */
     public long held()
     {
         return Math.max(used, held);
     }
 
-    /** What it may take, in bytes. */
+    /** The effective limit in bytes. */
     public long limit()
     {
         return Math.min(toldLimit, ownLimit());
@@ -147,13 +147,13 @@ public final class HeapShare
         return memberId;
     }
 
-    /** Whether this member's part is nearly used. */
+    /** Whether the state is close to this member's limit. */
     public boolean isFilling()
     {
         return used >= ownLimit() * NEAR;
     }
 
-    /** Returns true when it is time to tell the others {@link #ownLimit}. */
+    /** Returns true when it is time to report {@link #ownLimit} again. */
     public boolean tryTell()
     {
         final long nowNs = System.nanoTime();
@@ -166,7 +166,7 @@ public final class HeapShare
         return true;
     }
 
-    /** What people are told when a state takes too much. */
+    /** Builds the message for a state that has reached its limit. */
     public static String text(final String state, final long used, final long limit)
     {
         return state + " uses " + size(used) + " of heap, and the smallest member allows it " + size(limit);

@@ -14,11 +14,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * The whole state at one revision, to be written to a snapshot:
  * <pre>
- *   format, head, leases, the keys as they were before the first change that is left, all changes since
+ *   format, head, leases, the keys as of just before the oldest retained change, all retained changes
  * </pre>
- * The format is 2, with the first revision and what can be renewed, if the cluster was restored from a backup; 3, with
- * the length of the longest value besides, if it has allowed longer ones; 4, with the users, if there are any; and
- * 5, with the owner of each lease, once owners are recorded. Earlier releases refuse those.
+ * The lowest sufficient format is written, because earlier releases refuse later ones. Format 2 adds the first revision
+ * and which leases are renewable, after a restore from a backup. Format 3 adds the value length limit, once long values
+ * are allowed. Format 4 adds the users, if there are any. Format 5 adds lease owners, once they are recorded.
  */
 public final class KeyspaceView implements AutoCloseable
 {
@@ -30,7 +30,7 @@ public final class KeyspaceView implements AutoCloseable
     private static final long FIRST_REVISION = 1;
     private static final int END = -1;
 
-    /** Numbers that are not of keys or leases. */
+    /** The snapshot's header: the state other than keys, leases and users. */
     record Head(
         long revision,
         long oldest,
@@ -48,7 +48,7 @@ public final class KeyspaceView implements AutoCloseable
         }
     }
 
-    /** A lease without its keys, which know it. */
+    /** A lease without its keys. Each key records its lease. */
     record LeaseState(long id, long ttlNs, long deadlineNs, boolean isRenewable, String owner)
     {
         static LeaseState of(final Lease lease)
@@ -195,9 +195,9 @@ public final class KeyspaceView implements AutoCloseable
     }
 
     /**
-     * Replaces the state of a keyspace by one that was written.
+     * Replaces the state of a keyspace with a snapshot.
      *
-     * @throws IOException if it cannot be read, or was written by a newer release.
+     * @throws IOException if the snapshot cannot be read, or was written by a newer release.
      */
     public static void read(final Keyspace keyspace, final InputStream from) throws IOException
     {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.TreeSet;
 
-/** A time to live that is renewed, and the keys that are deleted when it ends. */
+/** A renewable time to live, and the keys that are deleted when it expires. */
 public final class Lease
 {
     private final long id;
@@ -33,7 +33,7 @@ public final class Lease
         return ttlNs;
     }
 
-    /** False if it was granted before the cluster was restored from a backup: it ends, and takes no more keys. */
+    /** False if it was granted before a restore from a backup. Such a lease expires, and accepts no new keys. */
     public boolean isRenewable()
     {
         return isRenewable;
@@ -53,7 +53,7 @@ public final class Lease
         owner = newOwner;
     }
 
-    /** By the {@link LeaseClock}. */
+    /** The expiry time on the {@link LeaseClock}. */
     long deadlineNs()
     {
         return deadlineNs;
@@ -64,13 +64,13 @@ public final class Lease
         deadlineNs = newDeadlineNs;
     }
 
-    /** In their order. */
+    /** Returns the keys in byte order. */
     public Collection<byte[]> keys()
     {
         return keys;
     }
 
-    /** Those that come after one, which need not be there. */
+    /** Returns the keys after the given one, which need not exist. */
     public Collection<byte[]> keysBehind(final byte[] key)
     {
         return keys.tailSet(key, false);

@@ -2,21 +2,20 @@
 package io.synod.store.engine;
 
 /**
- * The time by which leases end: as much as has passed while the cluster was at work. It follows replicated time, but
- * each step counts for {@link #MAX_STEP_NS} at most. So leases do not end because a cluster was away for an hour and
- * nobody could renew them, or because somebody set a clock. While there are leases, the machine takes a step at least
- * each {@link #STEP_NS}, and then this clock is as fast as the real one.
+ * The clock by which leases expire. It follows replicated time, but advances by at most {@link #MAX_STEP_NS} at once.
+ * Leases therefore survive an outage during which they could not be renewed, and a jump of the wall clock. While leases
+ * exist, a timer advances this clock every {@link #STEP_NS}, so that it keeps pace with real time.
  */
 public final class LeaseClock
 {
     public static final long STEP_NS = 200_000_000L;
-    /** The difference is what a change of leader may take from a lease, if the next one's clock is ahead. */
+    /** The excess over {@link #STEP_NS} is the most that a lease loses to a new leader whose clock is ahead. */
     static final long MAX_STEP_NS = 250_000_000L;
 
     private long replicatedNs;
     private long nowNs;
 
-    /** Goes on to a replicated time. */
+    /** Advances to a replicated time. */
     public void advance(final long timeNs)
     {
         nowNs += Math.max(0, Math.min(timeNs - replicatedNs, MAX_STEP_NS));

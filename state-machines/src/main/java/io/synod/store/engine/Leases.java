@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** All leases. */
+/** All leases, indexed by id and by expiry time. */
 public final class Leases
 {
     private final LeaseClock clock = new LeaseClock();
@@ -27,25 +27,25 @@ public final class Leases
         hasOwners = true;
     }
 
-    /** Goes on to a replicated time. */
+    /** Advances the lease clock to a replicated time. */
     public void advance(final long timeNs)
     {
         clock.advance(timeNs);
     }
 
-    /** When the machine must come again, in replicated time; 0 if there are no leases. */
+    /** The replicated time at which the timer must next fire; 0 if there are no leases. */
     public long nextStepNs()
     {
         return byId.isEmpty() ? 0 : clock.replicatedNs() + LeaseClock.STEP_NS;
     }
 
-    /** Returns null if there is none with this number. */
+    /** Returns null if there is no such lease. */
     public Lease get(final long id)
     {
         return byId.get(id);
     }
 
-    /** In the order of their numbers. */
+    /** Returns the leases in id order. */
     public Collection<Lease> all()
     {
         return byId.values();
@@ -71,7 +71,7 @@ public final class Leases
         return lease;
     }
 
-    /** The lease lives for its whole time again. */
+    /** Resets the lease to its full time to live. */
     public void renew(final Lease lease)
     {
         byDeadline.remove(lease);
@@ -80,8 +80,8 @@ public final class Leases
     }
 
     /**
-     * Lets all leases end, but only after their whole time: some may have been renewed behind the backup that the
-     * cluster was restored from, and whoever holds them must know first that they are lost.
+     * Makes all leases expire, but only after a full time to live. A lease may have been renewed after the backup that
+     * the cluster was restored from, and its holder must notice the loss first.
      */
     void expireAll()
     {
@@ -94,19 +94,19 @@ public final class Leases
         }
     }
 
-    /** How long a lease lives if nobody renews it. */
+    /** The time until the lease expires, unless it is renewed. */
     public long leftNs(final Lease lease)
     {
         return Math.max(0, lease.deadlineNs() - clock.nowNs());
     }
 
-    /** The next lease whose time is over; null if there is none. */
+    /** Returns the next expired lease, or null. */
     public Lease ended()
     {
         return byDeadline.isEmpty() || byDeadline.first().deadlineNs() > clock.nowNs() ? null : byDeadline.first();
     }
 
-    /** Forgets a lease, whose keys are deleted. */
+    /** Removes a lease whose keys have been deleted. */
     public void remove(final Lease lease)
     {
         byId.remove(lease.id());
@@ -114,8 +114,8 @@ public final class Leases
     }
 
     /**
-     * Keeps the lists of keys as they are in the keyspace. While a store is restored, versions come by whose leases
-     * have ended since.
+     * Updates the leases' key sets after a change. While a snapshot is loaded, old versions may name leases that no
+     * longer exist.
      */
     void onChange(final Version older, final Version next)
     {

@@ -4,8 +4,8 @@ package io.synod.store.engine;
 import java.util.Arrays;
 
 /**
- * A node of a {@link KeyTree}. In a leaf, {@code keys} are those of the {@code items}. In an inner node they are
- * children, and each key is a lower bound of all keys of its child.
+ * A node of a {@link KeyTree}. In a leaf, {@code keys} holds the key of each item. In an inner node, the items are
+ * children, and each key is a lower bound for the keys of its child.
  */
 final class TreeNode
 {
@@ -25,7 +25,7 @@ final class TreeNode
         items = new Object[CAPACITY];
     }
 
-    /** This node if it belongs to an edition, and may be changed therefore; else a copy that does. */
+    /** Copy on write: returns this node if it belongs to the edition, or else a copy that does. */
     TreeNode of(final Object newEdition)
     {
         if (edition == newEdition)
@@ -43,7 +43,7 @@ final class TreeNode
         return edition == presentEdition;
     }
 
-    /** Index of the last key that is not above this one; -1 if all are above. */
+    /** Returns the index of the last key at or below this one, or -1 if there is none. */
     int floor(final byte[] key)
     {
         int low = 0;
@@ -84,7 +84,7 @@ final class TreeNode
         return index >= 0 && Arrays.equals(keys[index], key);
     }
 
-    /** Inserts an item. If this node was full, returns a new one with its upper part; else null. */
+    /** Inserts an item. If this node was full, splits it and returns the upper part; otherwise returns null. */
     TreeNode insert(final int index, final byte[] key, final Object item)
     {
         if (count < CAPACITY)
@@ -96,7 +96,7 @@ final class TreeNode
             count++;
             return null;
         }
-        // Keys that come in their order leave full nodes behind.
+        // Split at the end for an append, so that ascending inserts leave full nodes.
         final int kept = index == CAPACITY ? CAPACITY : CAPACITY / 2;
         final TreeNode upper = new TreeNode(edition, isLeaf);
         upper.append(this, kept);
@@ -123,7 +123,7 @@ final class TreeNode
         items[count] = null;
     }
 
-    /** Takes over what another node has from an index on. */
+    /** Appends the entries of another node, from an index on. */
     void append(final TreeNode other, final int from)
     {
         final int added = other.count - from;

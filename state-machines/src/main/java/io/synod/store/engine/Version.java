@@ -5,13 +5,13 @@ import java.util.zip.CRC32C;
 
 import org.agrona.BitUtil;
 
-/** What a key was set to at a revision, or that it was deleted. Its arrays must not be changed. */
+/** A key's value at a revision, or its deletion. The arrays must not be modified. */
 public final class Version implements KeyTree.Item
 {
-    /** Of a version in memory, without its bytes. */
+    /** Heap bytes of a version, excluding its key and value. */
     private static final int OVERHEAD = 128;
 
-    /** Arrays from here on get whole regions of G1, which have 1 MiB unless the heap has gigabytes. */
+    /** Arrays of this size or more take whole G1 regions, which are 1 MiB unless the heap has gigabytes. */
     private static final int HUMONGOUS = (1 << 19) - 16;
     private static final int REGION = 1 << 20;
 
@@ -24,7 +24,7 @@ public final class Version implements KeyTree.Item
     private final long number;
     private final long lease;
     private final int checksum;
-    /** The version before this one, as long as it can be read. */
+    /** The previous version, until it is compacted. */
     private Version older;
 
     Version(
@@ -57,7 +57,7 @@ public final class Version implements KeyTree.Item
         return (int)crc.getValue() + key.length;
     }
 
-    /** The version that follows another one, which is null or deleted if the key does not exist. */
+    /** Creates the successor of {@code older}, which is null or a deletion if the key does not exist. */
     static Version after(
         final Version older,
         final byte[] key,
@@ -101,19 +101,19 @@ public final class Version implements KeyTree.Item
         return part;
     }
 
-    /** Revision at which the key came into being; 0 if it is deleted. */
+    /** The revision at which the key was created; 0 for a deletion. */
     public long created()
     {
         return created;
     }
 
-    /** How many times the key was set since then; 0 if it is deleted. */
+    /** How many times the key was set since its creation; 0 for a deletion. */
     public long number()
     {
         return number;
     }
 
-    /** The lease with which the key ends; 0 if it stays. */
+    /** The id of the key's lease; 0 if none. */
     public long lease()
     {
         return lease;
@@ -130,26 +130,26 @@ public final class Version implements KeyTree.Item
         older = null;
     }
 
-    /** Bytes of memory, about; the same on all members. */
+    /** Approximate size in bytes; the same on all members. */
     long size()
     {
         return (long)OVERHEAD + key.length + (value == null ? 0 : value.length);
     }
 
-    /** Bytes of heap, about. */
+    /** Approximate heap bytes, rounded up to G1 regions for long values. */
     long heapSize()
     {
         return value == null || value.length < HUMONGOUS ? size() :
             OVERHEAD + key.length + BitUtil.align(value.length + 16L, REGION);
     }
 
-    /** Bytes of heap that nobody needs when this change is forgotten. */
+    /** The heap bytes that compacting this change frees. */
     long heldHeap()
     {
         return (older == null || older.isDeleted() ? 0 : older.heapSize()) + (isDeleted() ? heapSize() : 0);
     }
 
-    /** For the digest of all keys. */
+    /** This version's contribution to the keyspace's digest. */
     long digest()
     {
         long mixed = checksum ^ revision * 0x9e3779b97f4a7c15L ^ lease * 0xc2b2ae3d27d4eb4fL ^ number << 40 ^ created;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The state of a store: keys in their order, each with its versions, what has changed at which revision, and leases.
+ * The state of a store: sorted keys with their versions, the changes by revision, and leases.
  * One thread changes it; a frozen view can be read by another one meanwhile.
  *
  * <pre>
