@@ -21,8 +21,8 @@ import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.Slot;
 
 /**
- * A journal in memory that keeps every record, so that a test can cut it where a crash would have and start again from
- * what is left.
+ * An in-memory journal that keeps every record, so that a test can cut it off to simulate a crash, and restart from the
+ * remaining records.
  */
 public final class MemoryJournal implements Journal
 {
@@ -42,15 +42,15 @@ public final class MemoryJournal implements Journal
         this(record -> {});
     }
 
-    /** An empty journal that tells a listener of each record as it is appended. */
+    /** Creates an empty journal that passes each appended record to a listener. */
     public MemoryJournal(final Consumer<MemoryRecord> listener)
     {
         this.listener = listener;
     }
 
     /**
-     * A journal with the first records of another one, as a crash left them. It has yet to be replayed, and tells the
-     * listener of each record as it is appended.
+     * Creates a journal with the first {@code recordLimit} records of another, as a crash would leave it. It has yet to
+     * be replayed, and passes each appended record to the listener.
      */
     public static MemoryJournal afterCrash(
         final MemoryJournal before, final int recordLimit, final Consumer<MemoryRecord> listener)
@@ -143,7 +143,7 @@ public final class MemoryJournal implements Journal
         return isFull(0) ? FULL : add(MemoryRecord.ofState(state, lastSlot(), tailPosition()));
     }
 
-    /** It keeps all its records. */
+    /** Always false, because this journal never deletes records. */
     @Override
     public boolean isStateDue()
     {
@@ -239,13 +239,13 @@ public final class MemoryJournal implements Journal
         return at(slot) != null && damaged.contains(at(slot));
     }
 
-    /** Makes the record that counts for a slot unreadable. The slot must have an entry. */
+    /** Makes a slot's current record unreadable. The slot must have an entry. */
     public void damage(final long slot)
     {
         damaged.add(at(slot));
     }
 
-    /** A record cannot be read any more. */
+    /** Makes a record unreadable. */
     public void damage(final MemoryRecord record)
     {
         damaged.add(record);
@@ -289,8 +289,8 @@ public final class MemoryJournal implements Journal
     }
 
     /**
-     * Replays the record at an index, for a caller that replays another journal beside this one. Returns the record
-     * that {@link #place} and {@link #stage} now speak of.
+     * Replays one record, for a caller that replays another journal in lockstep. Returns the record, to which
+     * {@link #place} and {@link #stage} now refer.
      */
     public MemoryRecord replayOne(final int index)
     {
@@ -298,7 +298,7 @@ public final class MemoryJournal implements Journal
         return last;
     }
 
-    /** The record that counts for a slot; null if there is none. */
+    /** Returns a slot's current record, or null. */
     public MemoryRecord at(final long slot)
     {
         return slot < firstSlotKept || slot > effective.size() ? null : effective.get((int)slot - 1);
@@ -326,7 +326,7 @@ public final class MemoryJournal implements Journal
         effective.set((int)slot - 1, record);
     }
 
-    /** The last slot is the greatest with an entry that counts. */
+    /** Trims trailing empty slots, so that the last slot has a current entry. */
     private void cutEmptySlots()
     {
         while (effective.size() >= firstSlotKept && effective.get(effective.size() - 1) == null)

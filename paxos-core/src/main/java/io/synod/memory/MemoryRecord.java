@@ -8,11 +8,11 @@ import io.synod.port.AcceptorState;
 import io.synod.protocol.Entry;
 
 /**
- * A record of a {@link MemoryJournal}: immutable.
+ * An immutable record of a {@link MemoryJournal}.
  *
- * @param slot      of the entry; of a decided mark the last decided slot.
- * @param chainFrom first slot of the stream.
- * @param fence     last recovered slot.
+ * @param slot      the entry's slot, or for a decided mark, the last decided slot.
+ * @param chainFrom the first slot of the stream.
+ * @param fence     the last recovered slot.
  */
 public record MemoryRecord(
     Type type,
@@ -33,7 +33,6 @@ public record MemoryRecord(
     /** Bytes of a record without its body. */
     public static final int HEADER_LENGTH = 64;
 
-    /** What a record is. */
     public enum Type
     {
         ACCEPT,

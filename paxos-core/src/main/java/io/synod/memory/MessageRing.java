@@ -11,10 +11,9 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 
-/** Messages on their way from all members to all members: a ring of records made once, for measurements. */
+/** A preallocated ring of the messages in flight between all members, for benchmarks. */
 final class MessageRing
 {
-    /** Which call a message is. */
     private enum Type
     {
         PREPARE,
@@ -31,7 +30,7 @@ final class MessageRing
         HAND_OVER
     }
 
-    /** A message, used again and again; {@code a} to {@code d} are the arguments in their order. */
+    /** A reusable message. {@code a} to {@code d} are its arguments, in order. */
     private static final class Message
     {
         private Type type;
@@ -71,7 +70,7 @@ final class MessageRing
         return new Sender(from);
     }
 
-    /** Delivers what was under way when it was called. */
+    /** Delivers the messages that were queued before this call. */
     int deliver(final Inbox[] inboxes)
     {
         final long limit = tail;
@@ -105,7 +104,7 @@ final class MessageRing
         }
     }
 
-    /** One member's end. */
+    /** One member's outbox. */
     private final class Sender implements Outbox
     {
         private final int from;

@@ -13,8 +13,8 @@ import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
 
 /**
- * Members in one thread on ports in memory that allocate nothing: what is measured is the core, and the copies that any
- * transport and any journal make. A message posted in a step is delivered after it.
+ * A single-threaded cluster on allocation-free in-memory ports. It measures the core, plus the copies that any
+ * transport and journal would make. A message sent in one step is delivered in the next.
  */
 public final class RingCluster
 {
@@ -28,7 +28,7 @@ public final class RingCluster
     private final MessageRing messages;
     private long nowNs;
 
-    /** A cluster with a leader, that has decided its first entry everywhere. All members vote, and member 0 leads. */
+    /** Creates a cluster of voters in which member 0 leads, and its first entry is decided on every member. */
     public RingCluster(final int memberCount, final int maxCommandLength)
     {
         final int batchLength = maxCommandLength + 64;
@@ -73,8 +73,8 @@ public final class RingCluster
     }
 
     /**
-     * Offers a command and has the leader work, so that the command gets a slot of its own and leaves at once. The
-     * command begins at offset 0. Returns what {@link Replica#offer} does.
+     * Offers the command at offset 0 and runs the leader, so that the command gets its own slot and is sent
+     * immediately. Returns the result of {@link Replica#offer}.
      */
     public long offer(final long session, final long requestId, final DirectBuffer command, final int length)
     {
@@ -93,7 +93,7 @@ public final class RingCluster
         }
     }
 
-    /** Messages arrive, journals are forced, all members work once. */
+    /** Delivers the messages, makes the journals durable, and runs one duty cycle of each member. */
     public void step()
     {
         nowNs += STEP_NS;

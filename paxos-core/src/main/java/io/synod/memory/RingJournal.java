@@ -14,10 +14,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.Slot;
 
-/**
- * A journal in memory that keeps the last slots only and allocates nothing: for measurements. It forgets silently what
- * its rings have no room for, so it cannot be replayed after a start.
- */
+/** An allocation-free in-memory journal for benchmarks. It silently overwrites old slots, so it cannot be replayed. */
 public final class RingJournal implements Journal
 {
     private static final int HEADER_LENGTH = 64;
@@ -39,10 +36,10 @@ public final class RingJournal implements Journal
     private final UnsafeBuffer bodies;
     private final EntryChecksum checksum = new EntryChecksum();
 
-    /** Records side by side, {@code WORDS} each; a record's place is its number in the low bits. */
+    /** The records, {@code WORDS} longs each, indexed by the low bits of the record number. */
     private final long[] words;
 
-    /** Number of the record that counts for a slot, and of the one kept aside for it. */
+    /** The numbers of each slot's current record and of its staged record. */
     private final long[] placed;
     private final long[] staged;
 
@@ -54,7 +51,7 @@ public final class RingJournal implements Journal
     /** An empty journal that remembers this many slots, and this many bytes of bodies: each a power of two. */
     public RingJournal(final int capacity, final int bodyCapacity)
     {
-        // Promises and marks have numbers too: twice the room, so that they push no entry out.
+        // Promises and marks have numbers too. Double the capacity, so that they evict no entry.
         final int records = 2 * capacity;
         this.mask = records - 1;
         this.bodyCapacity = bodyCapacity;
@@ -149,7 +146,7 @@ public final class RingJournal implements Journal
     @Override
     public void dropThrough(final long slot)
     {
-        // It forgets old slots by itself.
+        // Old slots are overwritten anyway.
     }
 
     @Override
@@ -246,7 +243,7 @@ public final class RingJournal implements Journal
     @Override
     public void replay(final RecordHandler handler)
     {
-        // A new one is empty, and an old one does not remember enough.
+        // A new journal is empty, and a used one has not kept enough records.
     }
 
     private long copy(final Entry entry)
@@ -283,7 +280,7 @@ public final class RingJournal implements Journal
         return tailPosition;
     }
 
-    /** The place of the record that a table names for a slot; negative if there is none, or none any more. */
+    /** Returns the index of the record that a table has for a slot; negative if there is none or it was overwritten. */
     private int indexOf(final long[] table, final long slot)
     {
         final long number = slot < Slot.FIRST ? 0 : table[(int)slot & mask];

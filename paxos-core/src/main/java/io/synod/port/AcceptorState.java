@@ -4,8 +4,8 @@ package io.synod.port;
 import io.synod.protocol.LogReach;
 
 /**
- * What all records up to a place in the journal have made of the acceptor, while no recovered slots are staged. With it
- * a journal can begin at that place, and the records before it can be removed. A reusable record.
+ * A checkpoint of the acceptor's state, equivalent to replaying all earlier journal records. It is written only while
+ * no recovered slots are staged. The journal can be truncated up to such a checkpoint. Reusable.
  */
 public final class AcceptorState extends LogReach
 {
@@ -13,7 +13,7 @@ public final class AcceptorState extends LogReach
     private long chainFrom;
     private long timeNs;
 
-    /** Sets what was promised, and the chain of what was accepted, with its first slot (at least 1) and its last. */
+    /** Sets the promised ballot, and the chain's ballot, first slot (at least 1) and last slot. */
     public AcceptorState chain(
         final long newPromisedBallot, final long newChainBallot, final long newChainFrom, final long newAcceptedThrough)
     {

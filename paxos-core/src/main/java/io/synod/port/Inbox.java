@@ -6,9 +6,9 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 
 /**
- * Takes the messages of peers: {@code onAccept} gets what {@link Outbox#sendAccept} sent, and so on for each message,
- * with the same arguments. {@code from} is the sender; the transport has checked that the message comes from the
- * present incarnation of that member. Records are read only during the call.
+ * Receives messages from peers. Each method mirrors one of {@link Outbox}: {@code onAccept} gets the arguments of
+ * {@link Outbox#sendAccept}, and so on. {@code from} is the sender; the transport has verified that the message comes
+ * from that member's current incarnation. Object arguments are valid only during the call.
  */
 public interface Inbox
 {

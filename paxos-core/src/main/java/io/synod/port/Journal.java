@@ -6,46 +6,43 @@ import org.agrona.MutableDirectBuffer;
 import io.synod.protocol.Entry;
 
 /**
- * Stores all that a member must remember: an append-only sequence of records, and an index from slots to records. Only
- * the replica's thread writes.
+ * A member's persistent state: an append-only sequence of records, and an index from slots to records. Only the replica
+ * thread writes to it.
  * <p>
- * A record can be read as soon as it is appended. It is <em>durable</em> when the host calls {@code Replica.onDurable}
- * with a position at or above the end of the record. Each append returns that end position, or {@link #FULL}, and keeps
- * none of its arguments.
+ * A record can be read as soon as it is appended. It is <em>durable</em> once the host calls {@code Replica.onDurable}
+ * with a position at or after the end of the record. Each append returns that end position, or {@link #FULL}, and does
+ * not retain its arguments.
  */
 public interface Journal extends JournalRecords
 {
-    /** Returned by an append if there is no room: nothing was written. */
+    /** Returned by an append if there is no space. Nothing was written. */
     long FULL = -1;
 
-    /** Returned by {@link #openBody} if there is no room. */
+    /** Returned by {@link #openBody} if there is no space. */
     int NO_ROOM = -1;
 
-    /**
-     * Asks for room for a body of this length, so that {@link #openBody} finds it soon. Returns whether there is room
-     * now.
-     */
+    /** Requests space for a body of this length, for a later {@link #openBody}. Returns whether it is available now. */
     default boolean prepareRoom(final int maxLength)
     {
         return true;
     }
 
     /**
-     * Reserves room at the tail for the body of an entry, so that it is written in place and never copied. Returns its
+     * Reserves space at the tail so that an entry's body can be written in place, without a copy. Returns the body's
      * offset in {@link #bodyBuffer()}, or {@link #NO_ROOM}.
      */
     int openBody(int maxLength);
 
     /**
-     * The length to pass to {@link #openBody} for a batch whose first command takes {@code firstLength}: at least that,
-     * and at most {@code maxLength}.
+     * Returns the length to pass to {@link #openBody} for a batch whose first command occupies {@code firstLength}
+     * bytes. The result is between {@code firstLength} and {@code maxLength}.
      */
     default int batchLength(final int firstLength, final int maxLength)
     {
         return maxLength;
     }
 
-    /** Whether this is one of many journals of a process. Its replica then allocates tables only as they fill. */
+    /** Whether this is one of many journals in a process. If so, its replica grows its tables on demand. */
     default boolean isSmall()
     {
         return false;
@@ -55,18 +52,20 @@ public interface Journal extends JournalRecords
     MutableDirectBuffer bodyBuffer();
 
     /**
-     * Appends the record of the open body, as {@link #appendAccept} does. The entry has all fields but the checksum,
-     * which is computed and set here; its length says how much of the open body was written.
+     * Appends the entry whose body was written in place, like {@link #appendAccept}. The entry's length is the number
+     * of bytes written. This method computes and sets the checksum; all other fields must be set already.
      */
     long closeBody(long chainFrom, long fence, Entry entry);
 
     /**
-     * Appends an accepted entry with its body. {@code chainFrom} is the first slot of the stream it came in,
-     * {@code fence} the last recovered slot of its ballot.
+     * Appends an accepted entry with its body. {@code chainFrom} is the first slot of the leader's stream to this
+     * member, and {@code fence} is the last slot that the leader recovered.
      */
     long appendAccept(long chainFrom, long fence, Entry entry);
 
-    /** As {@link #appendAccept}, but without the body: the value of a slot was accepted again at a higher ballot. */
+    /**
+     * Like {@link #appendAccept}, but without the body: records that a slot's value was accepted at a higher ballot.
+     */
     long appendReAccept(long ballot, long chainFrom, long fence, long slot);
 
     /** Appends an entry that a peer knows to be decided, with the ballot at which the peer had accepted it. */
@@ -74,30 +73,23 @@ public interface Journal extends JournalRecords
 
     long appendPromise(long ballot);
 
-    /** Appends a note for the next start: this member holds the decided entries of all slots through this one. */
+    /** Appends a hint for the next restart: this member has the decided entries of all slots through this one. */
     long appendDecidedMark(long decidedThrough);
 
     /**
-     * Appends the state of the acceptor, so that the records before it can be removed one day. It is a decided mark,
-     * too.
+     * Appends a checkpoint of the acceptor, so that earlier records can be deleted later. It is also a decided mark.
      */
     long appendState(AcceptorState state);
 
-    /**
-     * Whether the journal needs the state of the acceptor now, because it has none yet in its newest file. Stays true
-     * until {@link #appendState} is called.
-     */
+    /** Whether the newest segment has no checkpoint of the acceptor yet. Stays true until {@link #appendState}. */
     boolean isStateDue();
 
-    /**
-     * Whether only the room is left that is kept for promises and snapshots. Marks that only save time are left out
-     * then.
-     */
+    /** Whether only the space reserved for promises and snapshots is left. Optional marks are then skipped. */
     default boolean isNearlyFull()
     {
         return false;
     }
 
-    /** Appends that a snapshot now stands for all slots through one, whose entries have at most this ballot. */
+    /** Records that a snapshot replaces all slots through {@code slot}, whose entries have at most this ballot. */
     long appendSnapshot(long ballot, long slot);
 }

@@ -4,70 +4,63 @@ package io.synod.port;
 import io.synod.protocol.Entry;
 
 /**
- * The records of a journal, and an index from slots to records. The core says which record counts for a slot
- * ({@link #place}, {@link #stage}, {@link #adopt}). It decides that from the records alone, so that {@link #replay}
- * after a crash leads to the same state.
+ * A journal's records, and an index from slots to records. A slot can have several records, and the core chooses the
+ * <em>current</em> one with {@link #place}, {@link #stage} and {@link #adopt}. The choice depends only on the records,
+ * so {@link #replay} after a crash rebuilds the same state.
  */
 public interface JournalRecords
 {
-    /** Makes the last record appended (or replayed) the one that counts for its slot. */
+    /** Makes the record that was last appended or replayed the current one for its slot. */
     void place(long slot);
 
-    /** Keeps the last record appended (or replayed) aside. The record that counts for its slot does not change yet. */
+    /** Stages the record that was last appended or replayed. The slot's current record does not change yet. */
     void stage(long slot);
 
     /**
-     * Makes the records kept aside for the slots in {@code [fromSlot, throughSlot]} count, and forgets all others that
-     * are kept aside. The range may be empty.
+     * Makes the staged records in {@code [fromSlot, throughSlot]} current, and discards the rest. The range may be
+     * empty.
      */
     void adopt(long fromSlot, long throughSlot);
 
-    /** Forgets all records kept aside. */
     void dropStaged();
 
     /**
-     * Removes the entries above a slot that were accepted below a ballot. Others above the slot are known to be
-     * decided, and stay.
+     * Removes the entries above {@code slot} that were accepted at a ballot below {@code ballot}. Any other entries
+     * above the slot are known to be decided, and are kept.
      */
     void dropAbove(long slot, long ballot);
 
-    /**
-     * Removes all entries up to and including a slot. From now on they count as truncated, also for records that are
-     * appended later.
-     */
+    /** Removes all entries through a slot. Those slots stay truncated even if records for them are appended later. */
     void dropThrough(long slot);
 
     /**
-     * Reads the entry that counts for a slot. Its body stays valid until the next read or append. Returns false if the
-     * slot holds no entry, or a damaged one.
+     * Reads a slot's current entry, whose body is valid until the next read or append. Returns false if the slot is
+     * empty or its entry is damaged.
      */
     boolean read(long slot, Entry into);
 
-    /** Reads the record kept aside for a slot. Its body stays valid until the next read or append. */
+    /** Reads a slot's staged entry, whose body is valid until the next read or append. */
     boolean readStaged(long slot, Entry into);
 
-    /**
-     * Reads the entry that counts for a slot without its body, which may be damaged. Returns false if the slot holds no
-     * entry.
-     */
+    /** Reads a slot's current entry without its body, which may be damaged. Returns false if the slot is empty. */
     boolean readHeader(long slot, Entry into);
 
-    /** Whether the body of the entry that counts for a slot is damaged. */
+    /** Whether the body of a slot's current entry is damaged. */
     boolean isFaulty(long slot);
 
     /** First slot that is not truncated; at least 1. */
     long firstSlotKept();
 
-    /** Greatest slot with an entry that counts; {@code firstSlotKept() - 1} if there is none. */
+    /** The highest slot that has a current entry, or {@code firstSlotKept() - 1} if none has. */
     long lastSlot();
 
     /** The position in bytes at which the last record ends. */
     long tailPosition();
 
     /**
-     * Hands every record to a handler, in the order in which they were appended. The handler calls {@link #place},
-     * {@link #stage} and the others again, as it did when the records were written. Called once, before anything else.
-     * If older records were removed, the first one is a state of the acceptor.
+     * Passes every record to a handler, in append order. The handler repeats the calls to {@link #place},
+     * {@link #stage} and so on that were made when the records were written. Called once, before any other method. If
+     * older records were deleted, the first record is a checkpoint of the acceptor.
      */
     void replay(RecordHandler handler);
 }

@@ -1,27 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.port;
 
-/** Takes the records of a journal at a start: one call for each record, in the order in which they were appended. */
+/** Receives a journal's records during replay at startup, one call per record, in append order. */
 public interface RecordHandler
 {
     /**
-     * An accept or re-accept at a ballot. {@code chainFrom} is the first slot of the stream it came in, {@code fence}
-     * the last recovered slot of that ballot.
+     * An accept or re-accept. {@code chainFrom} is the first slot of the leader's stream to this member, and
+     * {@code fence} is the last slot that the ballot recovered.
      */
     void onAcceptRecord(long ballot, long slot, long chainFrom, long fence);
 
     /** An entry that a peer knew to be decided, with the ballot at which that peer had accepted it. */
     void onDecidedEntryRecord(long ballot, long slot);
 
-    /** A promise. */
     void onPromiseRecord(long ballot);
 
-    /** A decided mark. */
     void onDecidedMarkRecord(long decidedThrough);
 
-    /** The first record that is left: the records before it, which were removed, had led to this state. */
+    /** The first record of a truncated journal: the state that the deleted records had produced. */
     void onStateRecord(AcceptorState state);
 
-    /** A snapshot from a peer, with the greatest ballot and the last slot of the entries that it stands for. */
+    /** A snapshot from a peer, with the highest ballot and the last slot of the entries that it covers. */
     void onSnapshotRecord(long ballot, long slot);
 }

@@ -4,8 +4,8 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * The number that orders leaders: {@code round << 8 | memberId}, compared as a plain {@code long}. Lamport, "Paxos Made
- * Simple" 2.2, calls it the proposal number. The member id in it keeps two members from using the same one.
+ * The number that orders leaders, like a Raft term: {@code round << 8 | memberId}, compared as a plain {@code long}.
+ * Lamport, "Paxos Made Simple" 2.2, calls it the proposal number. The member id makes each ballot unique to one member.
  */
 @Internal
 public final class Ballot
@@ -34,19 +34,19 @@ public final class Ballot
         return ballot >> 8;
     }
 
-    /** The member that alone may propose at this ballot, which must not be {@link #NONE}. */
+    /** Returns the only member that may propose at a ballot. The ballot must not be {@link #NONE}. */
     public static int memberId(final long ballot)
     {
         return (int)(ballot & 0xFF);
     }
 
-    /** The ballot of a member in the round after the greatest ballot seen so far, which may be {@link #NONE}. */
+    /** Returns a member's ballot in the round after {@code seen}, which may be {@link #NONE}. */
     public static long nextAbove(final long seen, final int memberId)
     {
         return pack(round(seen) + 1, memberId);
     }
 
-    /** Whether a number from a message or a file can be a ballot: its round and member id are in range. */
+    /** Whether a number from a message or a file is a valid ballot, with its round and member id in range. */
     public static boolean isValid(final long ballot)
     {
         return ballot > NONE && round(ballot) > 0 && (ballot & 0xFF) <= MAX_MEMBER_ID;

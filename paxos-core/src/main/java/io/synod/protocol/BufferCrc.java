@@ -9,29 +9,28 @@ import org.agrona.DirectBuffer;
 import io.synod.annotation.Internal;
 
 /**
- * A CRC32C over parts of buffers. Not thread-safe. Allocates only a view of memory outside the heap, when a long part
- * of that memory is read for the first time, or again after {@link #VIEWS} others.
+ * Computes a CRC32C over ranges of buffers. Not thread-safe. It allocates a view of an off-heap buffer when it first
+ * reads a long range of that buffer, and caches the last {@link #VIEWS} views.
  */
 @Internal
 public final class BufferCrc
 {
-    /** Up to this length bytes outside the heap are copied, which is faster than finding a view. */
+    /** Off-heap ranges up to this length are copied, which is faster than looking up a view. */
     private static final int CHUNK_LENGTH = 2048;
 
-    /** Enough for the heads of frames, which is all that most instances see. A node has a dozen for each log. */
+    /** Enough for frame headers, which is all that most instances see. A node has a dozen instances per log. */
     private static final int SHORT_CHUNK_LENGTH = 256;
 
-    /** Number of cached views of memory outside the heap, such as segments of a journal and terms of a stream. */
+    /** The number of cached views of off-heap buffers, such as journal segments and Aeron term buffers. */
     private static final int VIEWS = 8;
 
     private final CRC32C crc = new CRC32C();
-    /** Null until it is needed: a member has a checksum for each client. */
+    /** Allocated lazily, because a member has one instance per client. */
     private byte[] chunk;
     private final long[] addresses = new long[VIEWS];
     private final ByteBuffer[] views = new ByteBuffer[VIEWS];
     private int nextView;
 
-    /** Begins anew. */
     public BufferCrc reset()
     {
         crc.reset();
@@ -43,7 +42,7 @@ public final class BufferCrc
         return (int)crc.getValue();
     }
 
-    /** Adds bytes, wherever the buffer has them. */
+    /** Adds a range of an on-heap or off-heap buffer. */
     public BufferCrc update(final DirectBuffer buffer, final int offset, final int length)
     {
         final byte[] array = buffer.byteArray();
@@ -79,7 +78,7 @@ public final class BufferCrc
         }
     }
 
-    /** A duplicate of a buffer, because position and limit of the original must not change: others may use it. */
+    /** Returns a cached duplicate, because other code may depend on the original's position and limit. */
     private ByteBuffer viewOf(final ByteBuffer owner, final long address)
     {
         for (int i = 0; i < VIEWS; i++)

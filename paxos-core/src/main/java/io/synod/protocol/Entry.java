@@ -7,11 +7,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.annotation.Internal;
 
 /**
- * What one slot holds, as a reusable record. A journal or a decoder fills it; it is valid only during the call that it
- * is passed to. The body is not copied: the record refers to the buffer that it lies in.
+ * The contents of one slot. A journal or a decoder fills this reusable object, which is valid only during the call that
+ * it is passed to. The body is not copied; the entry points into the buffer that contains it.
  * <p>
- * {@code (slot, originBallot)} identifies a value, because a ballot has one proposer, which makes one value for each
- * slot. {@code ballot} is that of the last accept, and grows when a later leader proposes the same value again.
+ * {@code (slot, originBallot)} identifies a value, because a ballot has one proposer, which creates one value per slot.
+ * {@code ballot} is the ballot of the latest accept, and increases when a later leader proposes the same value again.
  */
 @Internal
 public final class Entry
@@ -54,7 +54,7 @@ public final class Entry
         return this;
     }
 
-    /** The ballot whose leader made this value. */
+    /** The ballot whose leader created this value. */
     public long originBallot()
     {
         return originBallot;
@@ -79,8 +79,8 @@ public final class Entry
     }
 
     /**
-     * Replicated time in nanoseconds since 1970: taken from the clock of the leader that made the value, but never less
-     * than in the slot before.
+     * Replicated time in nanoseconds since 1970. It comes from the clock of the leader that created the value, but is
+     * never earlier than the previous slot's time.
      */
     public long timeNs()
     {
@@ -93,7 +93,7 @@ public final class Entry
         return this;
     }
 
-    /** The number of the membership that is valid for this slot, from 1. */
+    /** The epoch of the membership that applies to this slot, from 1. */
     public int epoch()
     {
         return epoch;
@@ -164,8 +164,8 @@ public final class Entry
     }
 
     /**
-     * Gives this entry a copy of its body. So a journal can append what it holds: the record may begin a new segment,
-     * and the journal then lets go of the one that has the body.
+     * Replaces the body with a heap copy, so that an entry read from a journal can be appended to the same journal. The
+     * append may start a new segment and release the segment that contains the original body.
      */
     public Entry copyBody()
     {

@@ -8,22 +8,24 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The CRC32C (Castagnoli) of a value: of all fields that stay the same when a later leader proposes the value again.
- * The leader that makes the value computes it; it is checked after each read from a disk or a message.
+ * Computes the CRC32C (Castagnoli) of a value. It covers all fields that stay the same when a later leader proposes the
+ * value again. The leader that creates the value computes it, and it is verified after each read from disk or from a
+ * message.
+ *
  * <pre>
  *    0               8               16              24              32      36      40      44
  *   +---------------+---------------+---------------+---------------+-------+-------+-------+- - - - -
  *   | slot          | originBallot  | firstSequence | timeNs        | epoch | count | kind  | body ...
  *   +---------------+---------------+---------------+---------------+-------+-------+-------+- - - - -
  * </pre>
- * All little-endian. Not thread-safe.
+ * All fields are little-endian. Not thread-safe.
  */
 @Internal
 public final class EntryChecksum
 {
     private static final int HEADER_LENGTH = 44;
 
-    /** Bodies up to this length are copied behind the header: one call of the CRC for both is faster. */
+    /** Bodies up to this length are copied after the header, because one CRC call is faster than two. */
     private static final int SMALL_LENGTH = 1024;
 
     private final BufferCrc crc = new BufferCrc();
@@ -53,7 +55,7 @@ public final class EntryChecksum
         return crc.value();
     }
 
-    /** Whether an entry has the checksum that its {@code checksum} field says. */
+    /** Whether an entry's {@code checksum} field matches its contents. */
     public boolean matches(final Entry entry)
     {
         return compute(entry) == entry.checksum();

@@ -13,13 +13,13 @@ public final class EntryKind
     /** A batch of commands. */
     public static final byte BATCH = 1;
 
-    /** No commands. Each leader begins with one, so that an entry of its own ballot is soon decided. */
+    /** No commands. Each new leader proposes one, so that an entry of its own ballot is decided soon. */
     public static final byte NO_OP = 2;
 
     /** Opens a session. Its id is the slot of the entry. */
     public static final byte SESSION_OPEN = 3;
 
-    /** Closes a session, by its owner or because it expired. */
+    /** Closes a session, at its owner's request or because it expired. */
     public static final byte SESSION_CLOSE = 4;
 
     /** Replaces the membership. */
@@ -29,8 +29,8 @@ public final class EntryKind
     public static final byte SUBSCRIPTION = 6;
 
     /**
-     * The first entry that a cluster decides behind the backup it was restored from. State machines then go on with
-     * numbers that nobody has had. Members of the first release refuse it.
+     * The first entry that a cluster decides after it was restored from a backup. State machines then continue with
+     * numbers that were never issued before. Members of the first release reject it.
      */
     public static final byte RESTORED = 7;
 
@@ -38,9 +38,7 @@ public final class EntryKind
     {
     }
 
-    /**
-     * Whether a number from a message or a file is the kind of an entry that a slot can hold, unlike {@link #FAULTY}.
-     */
+    /** Whether a number from a message or a file is a kind that can be stored. {@link #FAULTY} is not. */
     public static boolean isStorable(final int kind)
     {
         return kind >= BATCH && kind <= RESTORED;

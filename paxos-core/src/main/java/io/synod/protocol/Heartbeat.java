@@ -4,8 +4,8 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * What each member tells its peers at intervals: which members it hears, which leader it follows, and how far its log
- * reaches. A reusable record. {@code docs/internals/protocol.md} 6 has the rules.
+ * The periodic message from each member to its peers: which members it can hear, which leader it follows, and where its
+ * log ends. Reusable. See {@code docs/internals/protocol.md} 6.
  */
 @Internal
 public final class Heartbeat extends LogReach
@@ -31,13 +31,13 @@ public final class Heartbeat extends LogReach
     private boolean wantsEcho;
 
     /**
-     * Sets what the sender knows of leaders and links.
+     * Sets the sender's view of the leader and of its links.
      *
-     * @param newPromisedBallot  greatest ballot that it has promised.
-     * @param newLeaderBallot    ballot that it follows or leads at, or {@link Ballot#NONE}.
-     * @param newHeard           the members heard within the leader timeout, itself included: a {@link MemberSet}.
-     * @param newLeaderAlive     whether it has not lost its leader.
-     * @param newQuorumConnected whether it has good links to the quorums that it needs.
+     * @param newPromisedBallot  the highest ballot that it has promised.
+     * @param newLeaderBallot    the ballot that it follows or leads at, or {@link Ballot#NONE}.
+     * @param newHeard           the {@link MemberSet} heard from within the leader timeout, including the sender.
+     * @param newLeaderAlive     whether it considers its leader alive, or an election to be in progress.
+     * @param newQuorumConnected whether it has two-way links to the quorums that it needs.
      */
     public Heartbeat links(
         final long newPromisedBallot,
@@ -54,7 +54,7 @@ public final class Heartbeat extends LogReach
         return this;
     }
 
-    /** Sets how far the sender's log reaches: the last slot of its chain, and of the decided entries that it holds. */
+    /** Sets the sender's log position: its chain's ballot and last slot, and its last decided slot. */
     public Heartbeat log(final long newChainBallot, final long newAcceptedThrough, final long newDecidedThrough)
     {
         chainBallot = newChainBallot;
@@ -64,10 +64,10 @@ public final class Heartbeat extends LogReach
     }
 
     /**
-     * Sets the rounds by which a leader makes sure, for reads, that it still leads.
+     * Sets the read rounds, with which a leader confirms that it still leads before it serves reads.
      *
-     * @param newReadRound     of a leader: its last one; else 0.
-     * @param newAnsweredRound the last one of the followed leader that the sender has heard of; else 0.
+     * @param newReadRound     the sender's latest round if it is the leader, otherwise 0.
+     * @param newAnsweredRound the latest round that the sender has received from its leader, or 0.
      */
     public Heartbeat reads(final long newReadRound, final long newAnsweredRound)
     {
@@ -76,16 +76,14 @@ public final class Heartbeat extends LogReach
         return this;
     }
 
-    /**
-     * Sets for how long the sender decides nothing if it is elected, because an earlier leader may still answer reads.
-     */
+    /** Sets how long the sender would delay decisions once elected, to let an earlier leader's read lease expire. */
     public Heartbeat holdsBack(final long newHoldsBackNs)
     {
         holdsBackNs = newHoldsBackNs;
         return this;
     }
 
-    /** Sets whether the sender's journal has no room for commands; false for members that do not say. */
+    /** Sets whether the sender's journal has no space for commands; false for members that do not report this. */
     public Heartbeat lacksRoom(final boolean newLacksRoom)
     {
         lacksRoom = newLacksRoom;
@@ -96,7 +94,7 @@ public final class Heartbeat extends LogReach
      * Sets the fields that describe the link to one receiver. Each is 0 if there is nothing to report.
      *
      * @param newSentNs        the sender's monotonic clock.
-     * @param newEchoNs        the last {@code sentNs} of the receiver, plus the time since that arrived.
+     * @param newEchoNs        the last {@code sentNs} received from the receiver, plus the time since it arrived.
      * @param newSendingLength the length of the longest entry that may still be in flight to the receiver.
      */
     public Heartbeat link(final long newSentNs, final long newEchoNs, final int newSendingLength)
@@ -121,10 +119,10 @@ public final class Heartbeat extends LogReach
     }
 
     /**
-     * Sets the fields of a standing heartbeat, which pulses can repeat.
+     * Sets the fields of a standing heartbeat: one that stays valid as long as the sender's {@link Pulse}s arrive.
      *
-     * @param newSerial       grows with each new content for this receiver; 0 for an ordinary heartbeat.
-     * @param newEchoedSerial the serial of the receiver's last heartbeat that has arrived.
+     * @param newSerial       increases whenever the content for this receiver changes; 0 for an ordinary heartbeat.
+     * @param newEchoedSerial the serial of the last heartbeat received from the receiver.
      * @param newWantsEcho    whether the receiver has yet to echo {@code newSerial}.
      */
     public Heartbeat standing(final long newSerial, final long newEchoedSerial, final boolean newWantsEcho)

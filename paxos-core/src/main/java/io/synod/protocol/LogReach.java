@@ -3,7 +3,7 @@ package io.synod.protocol;
 
 import io.synod.annotation.Internal;
 
-/** How far the log of a member reaches, as it tells others and keeps for itself. */
+/** A member's log position, as reported in messages and stored in its journal. */
 @Internal
 public abstract class LogReach
 {

@@ -4,9 +4,10 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * A set of members, kept in one {@code long}: member {@code i} is in the set if bit {@code i} is 1. A plain number
- * allocates nothing, and goes into messages and records as it is. Two sets are combined by the operators
- * {@code |}, {@code &} and {@code & ~}; these methods do what concerns single members.
+ * A set of members as a bit mask in one {@code long}: bit {@code i} is set if member {@code i} is in the set. It needs
+ * no allocation, and is written to messages and records unchanged. Combine sets with {@code |}, {@code &} and
+ * {@code & ~}. To iterate:
+ *
  * <pre>
  *   for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
  * </pre>
@@ -14,10 +15,9 @@ import io.synod.annotation.Internal;
 @Internal
 public final class MemberSet
 {
-    /** The set without members. */
     public static final long EMPTY = 0;
 
-    /** In place of a member id: there is no such member. */
+    /** The member id that means "no such member". */
     public static final int NOBODY = -1;
 
     private MemberSet()
@@ -46,7 +46,7 @@ public final class MemberSet
         return members & ~of(memberId);
     }
 
-    /** Whether a member is in a set; false also for a number that is no member id. */
+    /** Whether a member is in a set. Returns false for an id that is out of range. */
     public static boolean contains(final long members, final int memberId)
     {
         return memberId >= 0 && memberId <= Ballot.MAX_MEMBER_ID && (members & of(memberId)) != 0;
@@ -64,8 +64,8 @@ public final class MemberSet
     }
 
     /**
-     * The member with the lowest id above another one; {@link #NOBODY} if there is none. The other id is from 0 to
-     * {@link Ballot#MAX_MEMBER_ID} and need not be in the set, which may change between two calls.
+     * Returns the lowest member id above {@code memberId}, or {@link #NOBODY}. {@code memberId} must be from 0 to
+     * {@link Ballot#MAX_MEMBER_ID}. It need not be in the set, so the set may change during an iteration.
      */
     public static int next(final long members, final int memberId)
     {
@@ -73,8 +73,8 @@ public final class MemberSet
     }
 
     /**
-     * The next member in turn: as {@link #next}, but the lowest id follows the highest one. Pass {@link #NOBODY} for
-     * the first turn; it is returned only if the set is empty.
+     * Round-robin variant of {@link #next}: wraps around to the lowest id. Pass {@link #NOBODY} to start. Returns
+     * {@code NOBODY} only if the set is empty.
      */
     public static int nextInTurn(final long members, final int memberId)
     {
@@ -82,7 +82,7 @@ public final class MemberSet
         return next == NOBODY ? first(members) : next;
     }
 
-    /** The ids for people, as in {@code 0, 1, 2}. */
+    /** Formats the ids, as in {@code 0, 1, 2}. */
     public static String toString(final long members)
     {
         final StringBuilder ids = new StringBuilder();

@@ -11,6 +11,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The layout of a {@link EntryKind#MEMBERSHIP} body, little-endian.
+ *
  * <pre>
  *    0       4       6       8               16              24
  *   +-------+-------+-------+---------------+---------------+- - - - - - - - - - - - -+
@@ -23,23 +24,22 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+-------+- - - - - -+- - - - - - -+
  *                   8       10      11      12
  * </pre>
- * The digest is that of the member's incarnation. The rank is 0 if the member's own option {@code priority} counts,
- * else one more than the priority that an operator has given it. The plan is 1 for a learner that is to vote when it
- * has caught up, else 0. The address is for the host, in ASCII; the core does not look at it, nor at the plan.
+ * The digest identifies the member's incarnation. The rank is 0 if the member's own {@code priority} option applies,
+ * and otherwise one more than the priority that an operator assigned. The plan is 1 for a learner that will be promoted
+ * once it has caught up, and otherwise 0. The address is ASCII. The core ignores the address and the plan.
  */
 @Internal
 public final class MembershipDescriptor
 {
-    /** Length of what stands before the members. */
     public static final int HEADER_LENGTH = 24;
 
-    /** The greatest priority: such a member waits longest before it campaigns. */
+    /** The highest priority number. A member with this priority waits longest before it campaigns. */
     public static final int MAX_PRIORITY = 8;
 
-    /** Stands for the priority that the member's own option says. */
+    /** Means that no priority was assigned, so the member's own {@code priority} option applies. */
     public static final int OWN_PRIORITY = -1;
 
-    /** The most bytes of an address: a host name, a colon and a port. */
+    /** The maximum length of {@code host:port}, in bytes. */
     public static final int MAX_ADDRESS_LENGTH = 260;
 
     private static final int PHASE_1_OFFSET = 4;
@@ -81,8 +81,8 @@ public final class MembershipDescriptor
     }
 
     /**
-     * Writes what stands before the members, and returns its length. The epoch counts from 1, the phases are sizes of
-     * quorums, and voters and learners are each a {@link MemberSet}.
+     * Writes the header and returns its length. The epoch starts at 1, the phases are quorum sizes, and voters and
+     * learners are each a {@link MemberSet}.
      */
     public static int putHeader(
         final MutableDirectBuffer buffer,
@@ -101,7 +101,7 @@ public final class MembershipDescriptor
         return HEADER_LENGTH;
     }
 
-    /** Writes a member where the one before it ends, and returns its length. The address is ASCII and may be empty. */
+    /** Writes one member's record and returns its length. The address is ASCII and may be empty. */
     public static int putMember(
         final MutableDirectBuffer buffer, final int offset, final long digest, final String address)
     {
@@ -113,13 +113,13 @@ public final class MembershipDescriptor
         return length;
     }
 
-    /** Gives a member that was written a priority from 0 to {@link #MAX_PRIORITY}, or {@link #OWN_PRIORITY}. */
+    /** Sets the priority in a member's record: from 0 to {@link #MAX_PRIORITY}, or {@link #OWN_PRIORITY}. */
     public static void setPriority(final MutableDirectBuffer buffer, final int offset, final int priority)
     {
         buffer.putByte(offset + RANK_OFFSET, (byte)(priority + 1));
     }
 
-    /** Says that a member that was written, a learner, is to vote when it has caught up. */
+    /** Marks a learner's record for promotion to voter once the learner has caught up. */
     public static void setNextVoter(final MutableDirectBuffer buffer, final int offset)
     {
         buffer.putByte(offset + PLAN_OFFSET, (byte)1);
@@ -136,13 +136,13 @@ public final class MembershipDescriptor
         return buffer.getLong(offset, LITTLE_ENDIAN);
     }
 
-    /** The priority that an operator has given a member; {@link #OWN_PRIORITY} if none did. */
+    /** The priority that an operator assigned to a member, or {@link #OWN_PRIORITY}. */
     public static int priority(final DirectBuffer buffer, final int offset)
     {
         return buffer.getByte(offset + RANK_OFFSET) - 1;
     }
 
-    /** Whether a learner is to vote when it has caught up; false for voters. */
+    /** Whether a learner will be promoted once it has caught up; false for voters. */
     public static boolean isNextVoter(final DirectBuffer buffer, final int offset)
     {
         return buffer.getByte(offset + PLAN_OFFSET) != 0;
@@ -165,9 +165,7 @@ public final class MembershipDescriptor
         return buffer.getShort(offset + LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
-    /**
-     * The offset of a member, or -1 if it is none. The buffer holds such a body from its first byte on, or is empty.
-     */
+    /** Returns the offset of a member's record, or -1. The buffer must be empty or contain a body at offset 0. */
     public static int find(final DirectBuffer buffer, final int memberId)
     {
         final long all = buffer.capacity() == 0 ? MemberSet.EMPTY : voters(buffer, 0) | learners(buffer, 0);
@@ -183,7 +181,7 @@ public final class MembershipDescriptor
         return at;
     }
 
-    /** Whether bytes from a message are such a body, so that readers can rely on them. */
+    /** Validates a received body, so that later readers need no checks. */
     public static boolean isWellFormed(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < HEADER_LENGTH || epoch(buffer, offset) < 1)

@@ -66,7 +66,7 @@ public final class ProducerDescriptor
         return Byte.toUnsignedInt(buffer.getByte(index));
     }
 
-    /** Whether bytes from a message or a file are exactly one state, so that readers can rely on them. */
+    /** Whether bytes from a message or a file are exactly one valid state, so that later readers need no checks. */
     public static boolean isWellFormed(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < HEADER_LENGTH || length != length(buffer, offset))

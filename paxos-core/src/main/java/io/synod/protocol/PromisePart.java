@@ -4,9 +4,10 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * A part of a promise: a summary of the acceptor's state, and the headers of the entries that it holds in
- * {@code [fromSlot, slotLimit)}, in the order of their slots. Slots without a header are empty. A promise is whole when
- * its parts cover all slots from the one asked for to the end of a part that is {@link #isLast()}. A reusable record.
+ * One message of a promise, which may span several. It has a summary of the acceptor's state, and the headers of the
+ * acceptor's entries in {@code [fromSlot, slotLimit)}, in slot order. Slots without a header are empty. A promise is
+ * complete when its parts cover every slot from the requested one to the end of a part that {@link #isLast()}.
+ * Reusable.
  */
 @Internal
 public final class PromisePart extends LogReach
@@ -29,10 +30,10 @@ public final class PromisePart extends LogReach
     /**
      * Starts a new part without headers.
      *
-     * @param newChainFrom       its first slot.
-     * @param newAcceptedThrough its last slot.
-     * @param newDecidedThrough  last slot up to which the acceptor holds all decided entries.
-     * @param newFirstSlotKept   first slot that is not truncated.
+     * @param newChainFrom       the first slot of the acceptor's chain.
+     * @param newAcceptedThrough the last slot of that chain.
+     * @param newDecidedThrough  the last slot up to which the acceptor has all decided entries.
+     * @param newFirstSlotKept   the first slot that is not truncated.
      */
     public PromisePart summary(
         final long newChainBallot,
@@ -50,7 +51,9 @@ public final class PromisePart extends LogReach
         return this;
     }
 
-    /** Sets which slots this part covers, and whether the acceptor holds nothing at or above the exclusive limit. */
+    /**
+     * Sets the slots that this part covers. {@code last} means that the acceptor has no entry at or above the limit.
+     */
     public PromisePart range(final long newFromSlot, final long newSlotLimit, final boolean last)
     {
         fromSlot = newFromSlot;
@@ -60,7 +63,7 @@ public final class PromisePart extends LogReach
     }
 
     /**
-     * Adds the header of an entry whose slot is above that of the last header. The kind is one of {@link EntryKind}:
+     * Adds an entry's header; slots must be added in ascending order. The kind is an {@link EntryKind}, and is
      * {@link EntryKind#FAULTY} if the body is damaged.
      */
     public void add(

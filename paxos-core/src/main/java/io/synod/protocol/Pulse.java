@@ -4,23 +4,23 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * What a node sends each other node at intervals, in place of the unchanged heartbeats of all its named logs. A
- * reusable record. {@code docs/internals/idle-logs.md} has the rules.
+ * A periodic node-to-node message that replaces the unchanged heartbeats of all the node's named logs. The receiver
+ * treats it as a repeat of each log's last heartbeat. Reusable. See {@code docs/internals/idle-logs.md}.
  */
 @Internal
 public final class Pulse
 {
-    /** The link id of a sender that does not hear the receiver. Such a pulse repeats no heartbeat. */
+    /** The link id if the sender is not receiving the receiver's pulses. Such a pulse repeats no heartbeats. */
     public static final long NO_LINK = 0;
 
-    /** A pulse names the logs of so many of the latest revocations. */
+    /** The number of recent revocations whose log ids a pulse carries. */
     public static final int MAX_REVOKED = 64;
 
     private final int[] revoked = new int[MAX_REVOKED];
     private long linkId;
     private long revocations;
 
-    /** Sets the number that identifies the period in which the sender has heard the receiver without a gap. */
+    /** Sets the id of the current period in which the sender has received the receiver's pulses without a gap. */
     public Pulse linkId(final long newLinkId)
     {
         linkId = newLinkId;
@@ -39,7 +39,7 @@ public final class Pulse
         return this;
     }
 
-    /** How often the sender has revoked the heartbeats of a log since its start. */
+    /** How many times the sender has revoked a log's heartbeats since it started. */
     public long revocations()
     {
         return revocations;
@@ -52,7 +52,7 @@ public final class Pulse
         return this;
     }
 
-    /** The number of the oldest revocation that this pulse names, counted from 0. */
+    /** The number of the oldest revocation that this pulse carries, counted from 0. */
     public long firstRevocation()
     {
         return Math.max(0, revocations - MAX_REVOKED);

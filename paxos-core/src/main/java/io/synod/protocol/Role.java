@@ -3,7 +3,7 @@ package io.synod.protocol;
 
 import io.synod.annotation.Internal;
 
-/** The role of a member in the choice of a leader. In each of them it accepts and learns. */
+/** A member's role in leader election. A member accepts and learns entries in every role. */
 @Internal
 public enum Role
 {

@@ -3,7 +3,7 @@ package io.synod.protocol;
 
 import io.synod.annotation.Internal;
 
-/** The number of a place in the replicated log, always a plain {@code long}. */
+/** Constants for slots. A slot is a position in the replicated log, like a Raft index, and is a plain {@code long}. */
 @Internal
 public final class Slot
 {

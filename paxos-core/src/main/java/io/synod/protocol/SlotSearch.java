@@ -4,13 +4,12 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * Finds the last slot that meets a condition which, where it holds, holds for all earlier slots too. Begins where the
- * last search ended: the answer has usually moved little, so only a few recently used slots are read.
+ * Finds the last slot that satisfies a condition that is true for a prefix of the log. The search gallops from the
+ * previous result, which is usually close, so it reads only a few recently used slots.
  */
 @Internal
 public final class SlotSearch
 {
-    /** What is looked for. */
     @FunctionalInterface
     public interface Condition
     {
@@ -26,7 +25,10 @@ public final class SlotSearch
         this.condition = condition;
     }
 
-    /** The last slot in {@code [fromSlot, throughSlot]} that meets the condition, or else {@code fromSlot - 1}. */
+    /**
+     * Returns the last slot in {@code [fromSlot, throughSlot]} that satisfies the condition, or {@code fromSlot - 1} if
+     * none does.
+     */
     public long last(final long fromSlot, final long throughSlot)
     {
         final boolean isFoundLeft = found >= fromSlot && found <= throughSlot && condition.holdsFor(found);

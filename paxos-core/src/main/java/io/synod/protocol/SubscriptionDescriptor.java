@@ -21,13 +21,11 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 @Internal
 public final class SubscriptionDescriptor
 {
-    /** Length of what stands before the name. */
     public static final int HEADER_LENGTH = 16;
 
-    /** The most bytes of a name. */
     public static final int MAX_NAME_LENGTH = 64;
 
-    /** In place of the next sequence: the name is removed. */
+    /** The {@code nextSequence} that removes the name. */
     public static final long REMOVED = 0;
 
     private static final int LENGTH_OFFSET = 8;
@@ -68,7 +66,7 @@ public final class SubscriptionDescriptor
         buffer.putBytes(offset + HEADER_LENGTH, name, nameOffset, nameLength);
     }
 
-    /** Whether bytes from a message are such a body, so that readers can rely on them. */
+    /** Validates a received body, so that later readers need no checks. */
     static boolean isWellFormed(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < HEADER_LENGTH || nextSequence(buffer, offset) < REMOVED ||

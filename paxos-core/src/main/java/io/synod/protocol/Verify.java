@@ -3,9 +3,7 @@ package io.synod.protocol;
 
 import io.synod.annotation.Internal;
 
-/**
- * Checks of invariants, which are always on. A message is built only if a check fails: else it costs one comparison.
- */
+/** Invariant checks that are always enabled. A passing check costs one comparison and builds no message. */
 @Internal
 public final class Verify
 {

@@ -8,8 +8,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
 /**
- * The last slot that each voter has accepted in the chain of one ballot. A phase-2 quorum of size q has accepted the
- * slots up to the q-greatest of these numbers.
+ * Tracks the last slot that each voter has acknowledged at one ballot, like Raft's {@code matchIndex}. A phase-2 quorum
+ * of size q has accepted all slots up to the q-th highest of these values.
  */
 @Internal
 public final class AckTable
@@ -22,16 +22,13 @@ public final class AckTable
         this.group = group;
     }
 
-    /** Begins a new ballot: votes of an earlier one must not count for it. */
+    /** Starts a new ballot. Acknowledgements of an earlier ballot must not count toward it. */
     public void reset()
     {
         Arrays.fill(ackedThrough, Slot.NONE);
     }
 
-    /**
-     * A member has accepted the chain up to a slot. A lower slot than before comes from an old message, and is ignored.
-     * Only voters count.
-     */
+    /** Records a cumulative acknowledgement. Acknowledgements from learners, and stale ones, are ignored. */
     public void onAccepted(final int memberId, final long acceptedThrough)
     {
         if (group.isVoter(memberId) && acceptedThrough > ackedThrough[memberId])
@@ -46,9 +43,7 @@ public final class AckTable
         return ackedThrough[memberId];
     }
 
-    /**
-     * The greatest slot that a phase-2 quorum of the present voters has accepted; {@code Slot.NONE} if there is none.
-     */
+    /** The highest slot that a phase-2 quorum of the current voters has accepted, or {@code Slot.NONE}. */
     public long quorumThrough()
     {
         final int needed = group.quorum().phase2();

@@ -11,9 +11,9 @@ import io.synod.protocol.MembershipDescriptor;
 import io.synod.protocol.Slot;
 
 /**
- * The membership in force at this member: that of the slot behind the last one that it knows decided. An entry of the
- * log replaces it ({@code docs/internals/protocol-membership.md} 11). All parts of a replica look here, so that none of
- * them can be behind.
+ * This member's current membership, which applies to the slot after its last decided one. A decided {@code MEMBERSHIP}
+ * entry replaces it ({@code docs/internals/protocol-membership.md} 11). All parts of a replica share one instance, so
+ * none can use a stale membership.
  */
 @Internal
 public final class Group
@@ -26,16 +26,16 @@ public final class Group
     private long fromSlot = Slot.NONE;
     private long leaving;
 
-    /** A group whose members are known by their ids alone. */
+    /** Creates a group that knows only its members' ids, not their incarnations or addresses. */
     public Group(final Membership membership)
     {
         this.membership = membership;
     }
 
     /**
-     * A group whose membership can change. It begins with a {@link MembershipDescriptor} and the slot whose entry made
-     * that, or {@link Slot#NONE} if none did. A member that was admitted begins with a membership that its log has not
-     * reached yet.
+     * Creates a group whose membership can change, from a {@link MembershipDescriptor} and the slot of the entry that
+     * established it, or {@link Slot#NONE} if there is no such entry. A newly admitted member starts with a membership
+     * that its log has not reached yet.
      */
     public Group(final DirectBuffer description, final long fromSlot)
     {
@@ -44,8 +44,8 @@ public final class Group
     }
 
     /**
-     * Takes the next decided entry of kind {@code MEMBERSHIP}. One that is not newer changes nothing: a member that has
-     * been admitted knows more than the old log that it reads.
+     * Applies the next decided {@code MEMBERSHIP} entry, unless its epoch is not newer. That happens when a newly
+     * admitted member reads the log from before its admission.
      */
     public void onEntry(final Entry entry)
     {
@@ -64,8 +64,8 @@ public final class Group
     }
 
     /**
-     * Takes the {@link MembershipDescriptor} of a snapshot, which is empty if the first membership was still in force.
-     * Its entry lies at or before the snapshot's slot.
+     * Loads a snapshot's {@link MembershipDescriptor}, which is empty if the initial membership still applied. The
+     * entry that established it is at or before the snapshot's slot.
      */
     public void load(final DirectBuffer newDescription, final long slot)
     {
@@ -99,8 +99,7 @@ public final class Group
     }
 
     /**
-     * Reads the digests of incarnations in a well-formed {@link MembershipDescriptor}, by member id; 0 where there is
-     * no member.
+     * Returns the incarnation digests in a well-formed {@link MembershipDescriptor}, by member id; 0 for non-members.
      */
     public static long[] digestsIn(final DirectBuffer description)
     {
@@ -142,8 +141,8 @@ public final class Group
     }
 
     /**
-     * The members whose messages are taken. One that was just removed still belongs to them, or it would never hear
-     * that the entry that removes it is decided.
+     * The members whose messages are accepted. This includes members that were just removed, which would otherwise
+     * never learn that their removal was decided.
      */
     public long known()
     {
@@ -157,21 +156,21 @@ public final class Group
     }
 
     /**
-     * The slot whose entry made this membership, or a later one if it came with a snapshot; {@link Slot#NONE} if no
-     * entry in this member's log made it.
+     * The slot of the entry that established this membership, or a later slot if it was loaded from a snapshot.
+     * {@link Slot#NONE} if this member's log has no such entry.
      */
     public long fromSlot()
     {
         return fromSlot;
     }
 
-    /** The digest of the incarnation of a member, or of one that was just removed; 0 if it is not known. */
+    /** The incarnation digest of a current or just removed member; 0 if unknown. */
     public long digest(final int memberId)
     {
         return digests[memberId];
     }
 
-    /** The priority that an operator has given a member, or else its own option. 0 is most preferred as leader. */
+    /** The priority that an operator assigned to a member, or {@code otherwise}. 0 is the most preferred leader. */
     public int priority(final int memberId, final int otherwise)
     {
         final int at = MembershipDescriptor.find(description, memberId);

@@ -97,7 +97,7 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
     private boolean doMeet(final int size, final Membership next, final int nextSize)
     {
         final long common = voters & next.voters;
-        // Each quorum takes those first that the other one cannot have.
+        // To minimize the overlap, each quorum first uses the voters that the other membership lacks.
         final int inCommon = Math.max(0, size - MemberSet.size(voters & ~common));
         final int nextInCommon = Math.max(0, nextSize - MemberSet.size(next.voters & ~common));
         return inCommon + nextInCommon > MemberSet.size(common);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Who takes part, how many members are enough, and how far each has answered.
+ * Memberships, quorum sizes, and the acknowledgements that count toward a quorum.
  *
  * <pre>
  *   Membership  who votes, who learns        Quorum  q1 + q2 &gt; n

@@ -10,16 +10,17 @@ import io.synod.role.Campaign;
 import io.synod.role.FetchTimer;
 
 /**
- * A member while it campaigns: asks the voters for promises, then accepts the recovered values in its own journal, one
- * after the other. When the last one is stored it has won. {@link Campaign} knows the promises and the values.
+ * The candidate role. It asks the voters for promises, and then accepts the recovered values into its own journal, in
+ * order. It has won once the last value is stored. {@link Campaign} tracks the promises and the values.
  */
 final class Candidate extends ReplicaPart
 {
     private static final int RECOVERED_PER_STEP = 64;
 
     /**
-     * A campaign outlasts this many lost fetches of one slot from a reachable peer, but at most so many timeouts. One
-     * fetch may wait longer than a timeout, and the next campaign would have to fetch all bodies again.
+     * A campaign survives this many lost fetches of one slot from a reachable peer, for at most
+     * {@code MAX_FETCH_TIMEOUTS} timeouts. One fetch may take longer than a timeout, and a new campaign would have to
+     * fetch all bodies again.
      */
     private static final int TOLERATED_LOSSES = 3;
     private static final int MAX_FETCH_TIMEOUTS = 8;
@@ -27,10 +28,10 @@ final class Candidate extends ReplicaPart
     private final Entry value = new Entry();
     private final FetchTimer fetchTimer = new FetchTimer(times);
 
-    /** The greatest ballot met anywhere: the next campaign goes above it. */
+    /** The highest ballot seen so far. The next campaign uses a higher one. */
     private long seenBallot = Ballot.NONE;
 
-    /** The last fetch of bodies: up to where, and to whom. */
+    /** The slot limit of the last fetch of bodies, and the peer that it was sent to. */
     private long fetchLimit;
     private int lastHolder;
     private long missedSlot;
@@ -40,7 +41,6 @@ final class Candidate extends ReplicaPart
         super(replica);
     }
 
-    /** Notes a ballot that was met: the next campaign goes above it. */
     void noteBallot(final long ballot)
     {
         seenBallot = Math.max(seenBallot, ballot);
@@ -52,8 +52,8 @@ final class Candidate extends ReplicaPart
     }
 
     /**
-     * Begins a campaign at a new ballot. The prepares leave when this member's promise to itself is durable. Returns
-     * false, and begins none, if the journal is full.
+     * Starts a campaign at a new ballot. The prepares are sent once this member's promise to itself is durable. Returns
+     * false, without starting, if the journal is full.
      */
     boolean start()
     {
@@ -85,7 +85,7 @@ final class Candidate extends ReplicaPart
         return campaign.stage() == Campaign.Stage.IDLE;
     }
 
-    /** Whether the campaign has ended because it has found the next membership: this member knows that now. */
+    /** Whether the campaign ended because it discovered a newer membership, which this member has now adopted. */
     boolean hasFoundMembership()
     {
         return campaign.hasFoundMembership();
@@ -108,7 +108,7 @@ final class Candidate extends ReplicaPart
         fetchTimer.onAccept(from, step.nowNs());
     }
 
-    /** A peer sends the entry of a slot: its body may be the one that the next recovered value lacks here. */
+    /** Handles a fetched entry, which may supply the missing body of the next recovered value. */
     void onFill(final int from, final Entry entry)
     {
         final boolean isRecovering = campaign.stage() == Campaign.Stage.RECOVERING &&
@@ -148,7 +148,7 @@ final class Candidate extends ReplicaPart
         }
     }
 
-    /** Goes on with the campaign. Afterwards {@link #hasWon} or {@link #hasFailed} say whether it is over. */
+    /** Advances the campaign. Check {@link #hasWon} and {@link #hasFailed} afterwards. */
     int work()
     {
         if (step.nowNs() - campaign.progressNs() >= timeoutNs())
@@ -182,7 +182,7 @@ final class Candidate extends ReplicaPart
         return mayFetchAgain ? MAX_FETCH_TIMEOUTS * timeoutNs : timeoutNs;
     }
 
-    /** Above every ballot that this member knows of, its own earlier ones included. */
+    /** Returns a ballot above all that this member knows of, including its own earlier ones. */
     private long nextBallot()
     {
         noteBallot(log.acceptor.promisedBallot());
@@ -278,7 +278,7 @@ final class Candidate extends ReplicaPart
         return 1;
     }
 
-    /** A peer that has answered is asked again; after one that has not, it is the next one's turn. */
+    /** Asks the same peer again if it responded, and otherwise the next one in turn. */
     private int chooseHolder(final long holders, final boolean hasAnswered)
     {
         return hasAnswered && MemberSet.contains(holders, lastHolder) ?

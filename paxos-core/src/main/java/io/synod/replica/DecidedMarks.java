@@ -8,9 +8,10 @@ import io.synod.role.Acceptor;
 import io.synod.role.Learner;
 
 /**
- * Notes in the journal how far the log is decided, and once in each file the state of the acceptor, so that older files
- * can be removed. A member that starts again and reaches no majority knows as decided only what the last mark says: so
- * there is one each second at least, under load one for a number of slots, and one for each change of the membership.
+ * Writes <em>decided marks</em>, which record {@code decidedThrough} in the journal. Each segment also gets a
+ * checkpoint of the acceptor, so that older segments can be deleted. A restarted member that reaches no majority knows
+ * only the last mark. So a mark is written at least once a second while the log advances, every {@code intervalSlots}
+ * slots, and after each membership change.
  */
 final class DecidedMarks
 {
@@ -25,7 +26,7 @@ final class DecidedMarks
     private final AcceptorState state = new AcceptorState();
     private long markedThrough;
     private long markPosition;
-    /** End of the first mark that covers the entry of the membership in force. */
+    /** The end position of the first mark that covers the current membership's entry. */
     private long membershipPosition;
     /** The last time at which there was nothing to mark. */
     private long idleNs;
@@ -47,7 +48,7 @@ final class DecidedMarks
         markedThrough = learner.decidedThrough();
     }
 
-    /** A record, which ends at a position, says that the log is decided up to a slot. */
+    /** Notes that the record that ends at {@code position} marks the log as decided through {@code slot}. */
     void onDecided(final long slot, final long position)
     {
         if (markedThrough < group.fromSlot() && slot >= group.fromSlot())
@@ -63,13 +64,13 @@ final class DecidedMarks
         return markedThrough;
     }
 
-    /** End of the last record that says how far the log is decided. */
+    /** The end position of the last mark. */
     long markPosition()
     {
         return markPosition;
     }
 
-    /** Whether a restart would still find the membership in force decided. */
+    /** Whether this member would still know after a restart that the current membership is decided. */
     boolean isMembershipDurable(final long durablePosition)
     {
         return !isMembershipUnmarked() && durablePosition >= membershipPosition;

@@ -2,8 +2,8 @@
 package io.synod.replica;
 
 /**
- * Notices a stalled disk: something waits to become durable, and nothing has for a time. A member with such a disk can
- * neither promise nor accept, and must not lead. Times are nanoseconds of one monotonic clock.
+ * Detects a stalled disk: records are waiting to become durable, and the durable position has not moved for too long.
+ * Such a member can neither promise nor accept, and must not lead. Times are nanoseconds on one monotonic clock.
  */
 final class DiskWatch
 {
@@ -28,8 +28,8 @@ final class DiskWatch
     }
 
     /**
-     * The process did not run for a while, and perhaps the disk could not answer either: that time does not count. Only
-     * one pause is excused until the disk answers, or repeated pauses would hide a stalled disk.
+     * Discounts a process pause, during which an fsync may not have been able to complete either. Only one pause is
+     * discounted until the disk makes progress, or repeated pauses would hide a stalled disk.
      */
     void onPause(final long pauseNs)
     {

@@ -6,8 +6,8 @@ import io.synod.quorum.Group;
 import io.synod.role.Links;
 
 /**
- * When a member that was removed may stop. It helps until the others know that it was removed: the entry that says so
- * may be decided by its own vote, and without it they could need that vote for ever.
+ * Decides when a removed member may shut down. It keeps participating until the others know of its removal. Its own
+ * vote may have decided the removal, and if it stopped earlier, the others could wait for that vote forever.
  */
 final class Farewell
 {
@@ -21,7 +21,7 @@ final class Farewell
     private final Links links;
     private long knownSinceNs = NOT_YET;
 
-    /** The group must still be that which the member began with: it names this incarnation. */
+    /** The group must still have the membership that the member started with, which identifies this incarnation. */
     Farewell(final ReplicaConfig config, final Group group, final Step step, final Links links)
     {
         memberId = config.memberId();
@@ -38,8 +38,8 @@ final class Farewell
     }
 
     /**
-     * Whether enough of the others have known it for a while. They report only what is on their disks, except for
-     * releases before 0.1.0, which get this time for their fsync.
+     * Whether enough of the other voters have known of the removal for a while. They report only what is durable,
+     * except for releases before 0.1.0, which need this delay for their fsync.
      */
     boolean checkOver()
     {

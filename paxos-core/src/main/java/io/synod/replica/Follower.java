@@ -10,19 +10,16 @@ import io.synod.role.Acceptor;
 import io.synod.role.CatchUp;
 import io.synod.role.EarlyEntries;
 
-/**
- * A member while another one leads or campaigns: promises, accepts, learns what is decided, and fetches the decided
- * slots that it lacks.
- */
+/** The follower role: promises, accepts, learns what is decided, and fetches the decided slots that it lacks. */
 final class Follower extends ReplicaPart
 {
     private final Acceptor acceptor;
     private final CatchUp catchUp;
     private final EarlyEntries early = new EarlyEntries();
 
-    /** The ballot whose leader is to be told which slot this member expects; {@code NONE} if nothing is to be told. */
+    /** The ballot whose leader must be sent a {@code gap} message; {@code NONE} if none is due. */
     private long gapBallot = Ballot.NONE;
-    /** Whether an entry has failed to fit since the last gap was sent. If not, the next gap is only a report. */
+    /** Whether an entry was out of order since the last gap was sent. If not, the next gap is only a report. */
     private boolean hasMissed;
 
     Follower(final ReplicaPart replica)
@@ -32,7 +29,7 @@ final class Follower extends ReplicaPart
         this.catchUp = new CatchUp(outbox, config.limits(), times);
     }
 
-    /** Whether a ballot is below the promise: then its sender is told so, and its message is void. */
+    /** Sends a nack and returns true if a ballot is below the promise. The caller must then ignore the message. */
     boolean nacks(final int from, final long ballot)
     {
         final long promisedBallot = acceptor.promisedBallot();
@@ -60,13 +57,13 @@ final class Follower extends ReplicaPart
             log.repeatPromise(ballot, fromSlot);
             if (MemberSet.contains(links.good(step.nowNs()), Ballot.memberId(ballot)))
             {
-                // A candidate that does not hear this member asks for ever: waiting for it would help nobody.
+                // Defer only over a good link. A candidate that cannot hear this member would keep asking forever.
                 deferTo(Ballot.memberId(ballot));
             }
         }
     }
 
-    /** A peer's response to a fetch may be queued behind more of its accepts, also if their ballot is outdated. */
+    /** A peer's fetch response may be queued behind more of its accepts, even if their ballot is outdated. */
     void onAnyAccept(final int from)
     {
         catchUp.onAccept(from, step.nowNs());
@@ -91,7 +88,8 @@ final class Follower extends ReplicaPart
             case GAP -> onGap(ballot);
             default ->
             {
-                // Learn first: the entry may start the chain anew further up, and then the chain proves less.
+                // Learn first: the entry may restart the chain at a later slot, and the new chain proves fewer slots
+                // decided.
                 log.learnFrom(ballot, leaderDecided);
                 onStored(ballot, log.accept(streamFrom, fence, entry));
             }
@@ -99,7 +97,7 @@ final class Follower extends ReplicaPart
         log.learnFrom(ballot, Math.max(leaderDecided, decidedByHeartbeat(ballot)));
     }
 
-    /** Heartbeats overtake accepts on a busy link, unless the leader is too old to measure round trips. */
+    /** Heartbeats overtake accepts on a busy link, unless the leader's release is too old to measure round trips. */
     private long decidedByHeartbeat(final long ballot)
     {
         final int leader = Ballot.memberId(ballot);
@@ -132,7 +130,7 @@ final class Follower extends ReplicaPart
         log.learnFrom(ballot, leaderDecided);
     }
 
-    /** The leader of a ballot is alive, and says how far it has decided. */
+    /** Called when a leader's heartbeat reports its {@code decidedThrough}. */
     void onLeader(final long ballot, final long leaderDecided)
     {
         elector.follow(ballot);
@@ -140,8 +138,9 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Called before {@link #links} takes a heartbeat. A leader that has just stepped down, but does not report a lost
-     * leader, has given way to a candidate. If that one is distant, its prepare arrives later than this news.
+     * Called before {@link #links} processes a heartbeat. A leader that has just stepped down without reporting a lost
+     * leader has deferred to a candidate. This member defers too, because a distant candidate's prepare arrives later
+     * than this heartbeat.
      */
     void deferToSuccessor(final int from, final Heartbeat heartbeat)
     {
@@ -154,7 +153,7 @@ final class Follower extends ReplicaPart
         }
     }
 
-    /** A peer sends an entry that it knows decided. */
+    /** Handles a fetched entry that the peer knows to be decided. */
     void onDecidedEntry(final int from, final Entry entry)
     {
         if (entry.slot() != log.decidedThrough() + 1 || log.isTruncated(entry.slot()))
@@ -192,14 +191,14 @@ final class Follower extends ReplicaPart
         return true;
     }
 
-    /** A peer fetches entries. If it is the candidate that has this member's promise, its campaign goes on. */
+    /** A fetch by the candidate that has this member's promise shows that its campaign is still in progress. */
     void onFetch(final int from)
     {
         final boolean isPromised = Ballot.memberId(acceptor.promisedBallot()) == from &&
             acceptor.chainBallot() < acceptor.promisedBallot();
         if (isPromised && links.saysLeaderAlive(from))
         {
-            // A candidate says so while it campaigns. One that has given up does not, and only fills its hole.
+            // A candidate sets this flag while it campaigns. One that has given up, and is only catching up, does not.
             deferTo(from);
         }
     }
@@ -209,7 +208,7 @@ final class Follower extends ReplicaPart
         elector.deferToCandidate(step.nowNs(), MemberSet.of(candidate));
     }
 
-    /** Tells the leader which slot this member expects, if that is due. */
+    /** Sends the leader the slot that this member expects, if a gap message is due. */
     int sendGap()
     {
         if (gapBallot == Ballot.NONE ||
@@ -222,7 +221,7 @@ final class Follower extends ReplicaPart
         return 1;
     }
 
-    /** This member becomes a candidate. */
+    /** Called when this member becomes a candidate. */
     void end()
     {
         early.clear();
@@ -235,7 +234,7 @@ final class Follower extends ReplicaPart
         return log.hasHole() && links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
     }
 
-    /** Fetches decided slots that this member lacks. Without room for them it would fetch the same ones for ever. */
+    /** Fetches missing decided slots, unless the journal is full: it would then fetch the same slots forever. */
     int fetchMissing()
     {
         if (room.isLacking())
@@ -243,7 +242,7 @@ final class Follower extends ReplicaPart
             return 0;
         }
         final long decidedThrough = log.decidedThrough();
-        // The leader's stream or a snapshot may have brought them.
+        // Discard buffered entries that the leader's stream or a snapshot has since delivered.
         early.take(decidedThrough);
         final long ahead = links.ahead(decidedThrough, step.nowNs());
         final long followed = elector.followedBallot();
@@ -286,7 +285,7 @@ final class Follower extends ReplicaPart
     {
         if (isStored && acceptor.chainBallot() != ballot)
         {
-            // Staged: there is nothing to acknowledge yet, but the leader must hear that it may send the next slots.
+            // A staged entry cannot be acknowledged yet, but the leader needs a report before it sends more slots.
             gapBallot = ballot;
         }
     }

@@ -10,9 +10,9 @@ import io.synod.role.ReadRounds;
 import io.synod.role.StandingLinks;
 
 /**
- * Sends heartbeats: to each peer at intervals, at once when the role of this member changes, and from a leader also
- * when it has decided slots and no accept has told the peer so. With {@link StandingLinks}, it leaves out those that
- * the peer holds already.
+ * Sends heartbeats to each peer: at intervals, immediately when this member's role changes, and from a leader also when
+ * it has decided slots that no accept has announced. With {@link StandingLinks}, it omits heartbeats that the peer
+ * already has.
  */
 final class Heartbeats extends ReplicaPart
 {
@@ -25,7 +25,7 @@ final class Heartbeats extends ReplicaPart
     private long answeredRound;
     private long nextNs = Long.MIN_VALUE;
     private long due;
-    /** How far the log was decided at the last step. */
+    /** The log's {@code decidedThrough} in the previous duty cycle. */
     private long decidedThrough;
     private boolean wasHelping;
     private boolean hadLost;
@@ -74,19 +74,19 @@ final class Heartbeats extends ReplicaPart
         return standing != null && standing.isCampaignLimitReached();
     }
 
-    /** The peers whose last heartbeats pulses repeat. */
+    /** The peers whose last heartbeats are repeated by pulses. */
     long pulsing()
     {
         return standing == null ? MemberSet.EMPTY : standing.trusted();
     }
 
-    /** Takes the pulses since the last step, and returns the peers whose heartbeats they have repeated. */
+    /** Processes the pulses since the last duty cycle, and returns the peers whose heartbeats they repeated. */
     long takePulses()
     {
         return standing == null ? MemberSet.EMPTY : standing.repeat(links) & group.peersOf(memberId);
     }
 
-    /** For how long no heartbeat is due and no peer times out, as in {@link Replica#restNs}. */
+    /** Returns the time until a heartbeat is due or a peer can time out; see {@link Replica#restNs}. */
     long restNs()
     {
         if (standing == null || due != MemberSet.EMPTY || memberRole.isLeader() && reads.isWaiting())
@@ -111,7 +111,7 @@ final class Heartbeats extends ReplicaPart
         return restNs;
     }
 
-    /** Stamps the heartbeat for a peer. A former member gets it only while it is heard. */
+    /** Stamps the heartbeat, and returns whether the peer needs it. A former member gets it only while it is heard. */
     private boolean isNeededBy(final int peer)
     {
         return standing.stamp(peer, heartbeat) &&
@@ -130,7 +130,7 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
-    /** Returns 0 if nothing was sent, and nothing is left for the next step. */
+    /** Returns 0 if nothing was sent and nothing is left for the next duty cycle. */
     int work()
     {
         final long nowNs = step.nowNs();
@@ -138,7 +138,8 @@ final class Heartbeats extends ReplicaPart
         final boolean hasLost = memberRole.role() == Role.FOLLOWER && !elector.isLeaderAlive(nowNs);
         if (nowNs >= nextNs || memberRole.role() != lastRole || isHelping != wasHelping || hasLost && !hadLost)
         {
-            // Peers wait for this news: a member campaigns only when enough others say that they have lost the leader.
+            // Report changes immediately: a member campaigns only when enough others report that they have lost the
+            // leader.
             lastRole = memberRole.role();
             wasHelping = isHelping;
             nextNs = nowNs + intervalNs;
@@ -164,7 +165,7 @@ final class Heartbeats extends ReplicaPart
         return left + (due == MemberSet.EMPTY ? 0 : send());
     }
 
-    /** Reads wait for the answer to a new round: it leaves at once. */
+    /** Answers a new read round immediately, because reads are waiting for it. */
     private void answerRound()
     {
         final long followed = elector.followedBallot();
@@ -180,7 +181,7 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
-    /** Only what the step before has decided: with a command that came meanwhile, its accept has said it. */
+    /** Announces only the previous duty cycle's decisions, so that a new command's accept can carry them instead. */
     private void addUntold()
     {
         final long others = group.peersOf(memberId) & ~due;
@@ -239,8 +240,9 @@ final class Heartbeats extends ReplicaPart
     }
 
     /**
-     * A removed peer stops for good once it hears that enough voters know of its removal ({@link Farewell}). So it
-     * hears that only when a crash cannot make this member forget it, and need that peer's vote again.
+     * A removed peer stops permanently once enough voters report that they know of its removal ({@link Farewell}). So
+     * this member reports it only once it is durable. Otherwise a crash could make it forget, and need that peer's vote
+     * again.
      */
     private void fillLog(final int peer)
     {

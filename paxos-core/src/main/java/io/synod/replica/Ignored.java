@@ -9,22 +9,22 @@ public enum Ignored
 {
     /** The sender is not a peer of this member. */
     STRANGER,
-    /** The ballot belongs to another member than the sender. */
+    /** The sender does not own the ballot, or is not a voter. */
     FOREIGN_BALLOT,
     /** The ballot is below the promise: the sender got a nack. */
     BELOW_PROMISE,
-    /** An answer for a ballot at which this member neither leads nor campaigns. */
+    /** A response for a ballot at which this member neither leads nor campaigns. */
     OTHER_BALLOT,
     /** The journal has no room. */
     JOURNAL_FULL,
-    /** As many answers wait for the disk as the gate can hold. */
+    /** The maximum number of acknowledgements is waiting for the disk. */
     GATE_FULL,
     /** An entry that is stored here already. */
     DUPLICATE,
     /** An entry that does not continue the stream, or a value that is missing here. */
     GAP,
-    /** A filled-in entry that is not the next one that this member lacks. */
+    /** A fetched entry that is not the next one that this member needs. */
     UNWANTED_FILL,
-    /** A request to take over leadership, not from the present leader, or without a quorum in reach. */
+    /** A leadership transfer that is not from the current leader, or that arrives while no quorum is reachable. */
     UNWANTED_HAND_OVER
 }

@@ -17,9 +17,10 @@ import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
- * This member's copy of the log: what it promised and accepted, what it knows decided, and the answers that wait for
- * its disk. What concerns one of these parts is done there. What concerns several is done here, in every role: a record
- * is appended, and the answer that rests on it is held back until the record is durable.
+ * This member's copy of the log: what it has promised and accepted, what it knows to be decided, and the responses that
+ * wait for its disk. This class has the operations that span several of those parts, for all roles. Typically, it
+ * appends a record and holds the response until the record is durable.
+ *
  * <pre>
  *   promise, accept, ... ---&gt; Acceptor ---&gt; Journal
  *                        ---&gt; DurabilityGate --- onDurable, sendDurable ---&gt; Outbox
@@ -39,7 +40,7 @@ final class LocalLog
     private final Journal journal;
     private final Group group;
     private final Entry held = new Entry();
-    /** For a snapshot; null if none is being made. */
+    /** The copy for a snapshot; null if none is in progress. */
     private LogStateCopy copy;
 
     LocalLog(
@@ -75,8 +76,8 @@ final class LocalLog
     }
 
     /**
-     * Whether the next slot can only come from a peer: it lies below the chain, its entry is damaged, or it was
-     * truncated and the snapshot that stood for it is lost.
+     * Whether the next slot can only come from a peer: it is below the chain, its entry is damaged, or it was truncated
+     * and the snapshot that covered it is lost.
      */
     boolean hasHole()
     {
@@ -84,7 +85,7 @@ final class LocalLog
         return next < acceptor.chainFrom() || journal.isFaulty(next) || next < journal.firstSlotKept();
     }
 
-    /** Whether the journal cannot keep an entry for a slot any more: only a snapshot can stand for it. */
+    /** Whether the journal can no longer store an entry for a slot, so that only a snapshot can cover it. */
     boolean isTruncated(final long slot)
     {
         return slot < journal.firstSlotKept();
@@ -105,7 +106,7 @@ final class LocalLog
         return true;
     }
 
-    /** A candidate asks again for a promise. The gate may not know it after a restart, but the journal holds it. */
+    /** Handles a repeated prepare. After a restart the gate may not know the promise, but the journal has it. */
     void repeatPromise(final long ballot, final long fromSlot)
     {
         gate.repeatPromise(ballot, fromSlot, journal.tailPosition());
@@ -127,7 +128,7 @@ final class LocalLog
         return holdAccepted(acceptor.reAccept(ballot, streamFrom, fence, slot), ballot);
     }
 
-    /** As {@link #accept}, for an entry that this member proposes and whose body lies open in the journal. */
+    /** Like {@link #accept}, for the leader's own entry, whose body was written in place in the journal. */
     void acceptOwn(final long chainFrom, final long fence, final Entry entry)
     {
         final long ballot = entry.ballot();
@@ -152,8 +153,8 @@ final class LocalLog
     }
 
     /**
-     * As {@link #storeDecided}, for a value that this member holds already, and the greatest ballot at which any member
-     * has accepted it.
+     * Like {@link #storeDecided}, for a value that this member already has. {@code ballot} is the highest ballot at
+     * which any member has accepted it.
      */
     boolean storeHeld(final long slot, final long ballot)
     {
@@ -166,14 +167,14 @@ final class LocalLog
         gate.onFilled(position);
         if (acceptor.vouchedThrough() > vouchedBefore && acceptor.promisedBallot() == acceptor.chainBallot())
         {
-            // What was filled in belongs to the chain of the present leader too: told so, it need not send it.
+            // The fetched slots are in the current leader's chain too. Acknowledge them, so that it need not send them.
             holdAccepted(position, acceptor.chainBallot());
         }
     }
 
     /**
-     * Goes on behind a snapshot of a peer, which is on this member's disk already. Returns false, with nothing changed,
-     * if the journal is full.
+     * Continues after a peer's snapshot, which must already be on this member's disk. Returns false, with nothing
+     * changed, if the journal is full.
      */
     boolean install(final LogState snapshot)
     {
@@ -190,7 +191,9 @@ final class LocalLog
         return true;
     }
 
-    /** The leader of a ballot says how far it has decided: what this member holds of that ballot's chain is too. */
+    /**
+     * Applies a leader's {@code decidedThrough} to the entries that this member has accepted at the leader's ballot.
+     */
     void learnFrom(final long ballot, final long leaderDecided)
     {
         final long slot = learner.provedBy(acceptor, ballot, leaderDecided);
@@ -200,7 +203,7 @@ final class LocalLog
         }
     }
 
-    /** Whether this member holds the entry that made the membership that it began with. */
+    /** Whether this member's log has reached the entry that established its current membership. */
     boolean hasReachedMembership()
     {
         return learner.decidedThrough() >= group.fromSlot();
@@ -219,12 +222,12 @@ final class LocalLog
     }
 
     /**
-     * Begins to copy the state of the log as it is now. Ends an earlier copy. Returns its slot, or {@code Slot.NONE} if
-     * there is nothing to copy yet or the journal is full.
+     * Starts copying the log's current state, replacing any earlier copy. Returns the copy's slot, or {@code Slot.NONE}
+     * if there is nothing to copy yet or the journal is full.
      */
     long startCopy()
     {
-        // A full journal has room for few marks.
+        // Avoid a redundant mark: a full journal has space for only a few.
         final boolean isMarked = marks.markedThrough() >= learner.decidedThrough();
         if (learner.decidedThrough() == Slot.NONE || !hasReachedMembership() || !isMarked && marks.mark() == 0)
         {
@@ -234,12 +237,12 @@ final class LocalLog
         return learner.decidedThrough();
     }
 
-    /** Completes a pending copy before what it copies is replaced, because its caller waits for it. */
+    /** Completes a pending copy before its source is replaced, because a caller is waiting for the copy. */
     private void finishCopy()
     {
         while (workCopy() > 0)
         {
-            // Each step is bounded, and so are the sessions.
+            // Terminates, because the number of sessions is bounded.
         }
     }
 
@@ -248,7 +251,7 @@ final class LocalLog
         return copy == null ? 0 : copy.work();
     }
 
-    /** The state that was copied, once; null if there is none yet. */
+    /** Returns the finished copy once; null if it is not ready. */
     LogState takeCopy()
     {
         if (copy == null || !copy.isReady(gate.durablePosition()))
@@ -261,8 +264,8 @@ final class LocalLog
     }
 
     /**
-     * Begins behind the newest snapshot on this member's disk. It may stand for more than the journal knows decided, if
-     * it came from a peer and the member died before it noted that: then it does so now.
+     * Starts after the newest snapshot on this member's disk. The snapshot may be ahead of the journal if it came from
+     * a peer and the member crashed before recording it. In that case it is recorded now.
      */
     private void loadAtStart(final LogState snapshot)
     {
@@ -278,8 +281,8 @@ final class LocalLog
     }
 
     /**
-     * Nobody fetches a damaged entry that a snapshot stands for, and whoever reads the log would wait for it: it counts
-     * as truncated, with all before it.
+     * Truncates the log through the last damaged entry that the snapshot covers. Such an entry is never fetched again,
+     * so readers of the log would wait for it forever.
      */
     private void truncateDamaged(final long snapshotSlot)
     {

@@ -9,8 +9,8 @@ import io.synod.session.SessionTable;
 import io.synod.session.SessionsCopy;
 
 /**
- * The state of the log at one slot, for a snapshot, copied in small steps while the log goes on. It may be used when
- * the journal durably knows the slot to be decided: after a crash the snapshot is then never ahead of the journal.
+ * Copies the log's state at one slot for a snapshot, incrementally, while the log advances. The copy is ready only once
+ * the journal durably records the slot as decided, so after a crash the snapshot is never ahead of the journal.
  */
 final class LogStateCopy
 {
@@ -21,8 +21,8 @@ final class LogStateCopy
     private boolean isWhole;
 
     /**
-     * Begins a copy. Positions are so few that they are copied at once. {@code markPosition} is the end of the record
-     * that says that the slot is decided.
+     * Starts a copy. Saved positions are few, so they are copied immediately. {@code markPosition} is the end of the
+     * record that marks the slot as decided.
      */
     LogStateCopy(
         final Learner learner,

@@ -8,7 +8,8 @@ import io.synod.role.Acceptor;
 import io.synod.role.Elector;
 
 /**
- * The role that this member plays now. Every change of it is made here.
+ * This member's current role. All role transitions happen here.
+ *
  * <pre>
  *   FOLLOWER --- the leader is lost ---&gt; CANDIDATE --- all recovered values stored ---&gt; LEADER
  *      ^  ^                                  |                                              |
@@ -64,8 +65,9 @@ final class MemberRole extends ReplicaPart
     }
 
     /**
-     * Begins a campaign. Returns false if this member is no follower, if its journal is full, or if its log lacks the
-     * entry that made the membership: the quorums of that one would not know what earlier ones have decided.
+     * Starts a campaign. Returns false if this member is not a follower, if its journal is full, or if its log has not
+     * reached the entry that established its membership. In the last case, that membership's quorums might not know
+     * what earlier memberships decided.
      */
     boolean campaign(final RoleCause newCause)
     {
@@ -80,7 +82,7 @@ final class MemberRole extends ReplicaPart
         return true;
     }
 
-    /** The leader of a ballot asks this member to take its place. */
+    /** Handles the leader's request that this member take over. */
     void onHandOver(final long ballot, final boolean isAutomatic)
     {
         if (role == Role.FOLLOWER && ballot == elector.followedBallot() &&
@@ -94,7 +96,7 @@ final class MemberRole extends ReplicaPart
         }
     }
 
-    /** This member is about to promise or accept at a ballot: it can neither lead nor campaign at a lower one. */
+    /** Called before this member promises or accepts a ballot. It then cannot lead or campaign at a lower one. */
     void onHigherBallot(final long ballot)
     {
         candidate.noteBallot(ballot);
@@ -114,7 +116,7 @@ final class MemberRole extends ReplicaPart
         candidate.noteBallot(promisedBallot);
         if (role == Role.LEADER && ballot == leader.ballot())
         {
-            // While it hands over, the higher ballot is its successor's: then it must not campaign against it.
+            // During a transfer, the higher ballot is the successor's, and this member must not campaign against it.
             final boolean isWanted = leader.isHandingOver();
             stepDown(isWanted ? RoleCause.HANDED_OVER : RoleCause.HIGHER_BALLOT);
             if (!isWanted)
@@ -133,8 +135,9 @@ final class MemberRole extends ReplicaPart
     }
 
     /**
-     * The rival of an established leader has usually failed. That of a new one has not, and if it is distant, the two
-     * would depose each other again and again before they hear of each other.
+     * An established leader campaigns again immediately, because its rival has usually failed. A new leader defers to
+     * its rival instead. If the two are far apart, they would otherwise keep deposing each other before either heard of
+     * the other's election.
      */
     private void onDeposedBy(final int rival)
     {
@@ -149,13 +152,12 @@ final class MemberRole extends ReplicaPart
         }
     }
 
-    /** This member was not run for a while. */
     void onPause(final long pauseNs)
     {
         diskWatch.onPause(pauseNs);
     }
 
-    /** Unless it {@code mayCampaign}, a follower whose wait is over begins another one. */
+    /** If {@code mayCampaign} is false, a follower whose election delay has passed starts another delay instead. */
     int work(final boolean mayCampaign)
     {
         diskWatch.watch(log.gate.durablePosition(), log.gate.isWaiting(), step.nowNs());

@@ -11,8 +11,8 @@ import io.synod.role.Links;
 import io.synod.role.Pipeline;
 
 /**
- * Whether a leader may propose a new membership. What cannot succeed is refused before it is in the log, because there
- * it would hold up everything behind it ({@code docs/internals/protocol-membership.md} 11).
+ * Checks whether a leader may propose a new membership. A change that cannot succeed is rejected before it enters the
+ * log, where it would block all later entries ({@code docs/internals/protocol-membership.md} 11).
  */
 record MembershipRules(ReplicaConfig config, Group group, Step step, Links links)
 {
@@ -48,8 +48,8 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
     }
 
     /**
-     * Whether a member goes that could still tell another voter of the last change. That one knows only older members:
-     * if all of them go, it finds nobody, and its vote is lost.
+     * Whether the change removes a member that could still inform a lagging voter of the previous change. That voter
+     * knows only older members. If all of them leave, it has no member to ask, and its vote is lost.
      */
     private boolean isLeftBehind(final Membership next, final long[] digests, final boolean isDemotionFinal)
     {
@@ -67,8 +67,8 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
     }
 
     /**
-     * Each voter votes already, or is a learner that has the log but for what may be on its way. So another incarnation
-     * never takes over a vote: it would not know what was promised with it.
+     * Whether each of the voters already votes, or is a learner that lags by at most a window. A new incarnation can
+     * therefore never inherit a vote: it would not know what its predecessor promised.
      */
     private boolean areReady(final long voters, final long[] digests, final long decidedThrough)
     {

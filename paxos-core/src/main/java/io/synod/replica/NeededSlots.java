@@ -6,7 +6,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.SlotSearch;
 import io.synod.session.SavedPositions;
 
-/** Which slots of this member's log named subscriptions still need. */
+/** Finds the slots of this member's log that named subscriptions still need. */
 final class NeededSlots
 {
     private final Journal journal;
@@ -22,8 +22,8 @@ final class NeededSlots
     }
 
     /**
-     * The last slot, at most the given one, that may be truncated without cutting a position off. One that is cut off
-     * already keeps nothing.
+     * Returns the last slot, at most the given one, that can be truncated without losing a command that a subscription
+     * needs. Subscriptions whose position is already truncated are ignored.
      */
     long unneededThrough(final long slot)
     {
@@ -37,7 +37,7 @@ final class NeededSlots
             return firstKept - 1;
         }
         neededSequence = positions.leastFrom(probe.firstSequence());
-        // Most subscriptions are further on, which takes one look.
+        // Subscriptions are usually past the slot, and checking that takes only one read.
         return isUnneeded(slot) ? slot : unneeded.last(firstKept, slot - 1);
     }
 

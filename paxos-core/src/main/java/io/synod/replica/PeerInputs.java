@@ -11,8 +11,8 @@ import io.synod.protocol.Role;
 import io.synod.role.FillSource;
 
 /**
- * The messages of peers. Each method ends the leader's open batch, rejects what the sender may not say, with a counter
- * for the reason, and passes the rest to the role that it is for.
+ * Dispatches messages from peers. Each method closes the leader's open batch, rejects and counts messages that the
+ * sender is not entitled to send, and passes the rest to the appropriate role.
  */
 final class PeerInputs extends ReplicaPart implements Inbox
 {
@@ -153,7 +153,10 @@ final class PeerInputs extends ReplicaPart implements Inbox
         step.end();
     }
 
-    /** A pulse has the effect of a copy of the peer's last heartbeat, which the network could also have made. */
+    /**
+     * Treats a pulse as a duplicate of the peer's last heartbeat. That is safe, because the network may duplicate it
+     * too.
+     */
     void takePulses()
     {
         final long peers = heartbeats.takePulses();
@@ -240,7 +243,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         return true;
     }
 
-    /** A ballot has one proposer, whose id is part of it: nobody else may prepare or propose at it. */
+    /** Only the voter whose id is part of a ballot may prepare or propose at that ballot. */
     private boolean ignoresProposer(final int from, final long ballot)
     {
         if (ignoresStranger(from))

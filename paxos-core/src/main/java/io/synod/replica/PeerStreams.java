@@ -10,7 +10,7 @@ import io.synod.role.Campaign;
 import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 
-/** A leader's streams to its peers: one cursor for each member of the membership in force. */
+/** A leader's replication streams: one cursor for each peer in the current membership. */
 final class PeerStreams extends ReplicaPart
 {
     private static final PeerCursor[] NONE = {};
@@ -38,7 +38,7 @@ final class PeerStreams extends ReplicaPart
         }
     }
 
-    /** Whether another membership is in force than when the streams were begun. */
+    /** Whether the membership has changed since the streams were started. */
     boolean isMembershipNew()
     {
         return group.epoch() != epoch;
@@ -94,8 +94,8 @@ final class PeerStreams extends ReplicaPart
     }
 
     /**
-     * How much of the log a peer has. Acknowledgements alone do not show that: there are none for fetched slots, and
-     * none while nothing was proposed since the election or since the last change of membership.
+     * The last slot that a peer has. Acknowledgements alone do not show this: there may be none for fetched slots, and
+     * there are none if nothing was proposed since the election or the last membership change.
      */
     long heldThrough(final int peer)
     {

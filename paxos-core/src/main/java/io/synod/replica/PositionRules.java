@@ -67,8 +67,9 @@ final class PositionRules
         }
         if (i == SavedPositions.NOT_FOUND || positions.owner(i).isEmpty())
         {
-            // The name, its owner and then its position are three entries, and the request may end after any of them.
-            // A name without an owner stays where it is, so that the client that claims it misses no command.
+            // Creating the name, setting its owner and saving its position are three entries, and the request may be
+            // abandoned after any of them. A name without an owner never moves, so the client that claims it misses no
+            // command.
             final long slot = change(i == SavedPositions.NOT_FOUND ?
                 entries.propose(FIRST_SEQUENCE, name, offset, length) : proposeOwner(i, claimant.name()));
             return slot > 0 ? Proposal.WINDOW_FULL : slot;
@@ -81,7 +82,7 @@ final class PositionRules
         final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());
         if (slot > 0)
         {
-            // Repeated if there is room, for members that began with a snapshot of an earlier release.
+            // Repeat the owner if there is capacity, for members that started from an earlier release's snapshot.
             proposeOwner(i, positions.owner(i));
         }
         return slot;

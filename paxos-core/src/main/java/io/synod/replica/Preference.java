@@ -11,16 +11,16 @@ import io.synod.role.Pipeline;
  * ({@code docs/internals/protocol-timers.md}). The leader reviews its peers about once per leader timeout, and the
  * preferred one must be ready and keep up with the log in several reviews in a row.
  * <p>
- * A leader that an operator chose does not undo that: it passes over the peers that were ready at that time, each
- * until it has been away or a priority has changed.
+ * A leader that an operator chose does not undo that choice. It ignores each peer that was ready at the time of the
+ * transfer, until that peer becomes unavailable or a priority changes.
  */
 final class Preference extends ReplicaPart
 {
     static final int REVIEWS = 10;
 
-    /** The number of reviews doubles with each attempt, so often at most. */
+    /** The number of required reviews doubles with each attempt, at most this many times. */
     private static final int MAX_BACKOFF = 6;
-    /** Attempts are forgotten after so many leader timeouts without one: ten minutes by default. */
+    /** Attempts are forgotten after this many leader timeouts without one: ten minutes by default. */
     private static final int TIMEOUTS_TO_FORGET = 2000;
 
     private final int[] passedPriorities = new int[Ballot.MAX_MEMBER_ID + 1];
@@ -30,7 +30,7 @@ final class Preference extends ReplicaPart
     private long reviewedSlot;
     private int favorite = MemberSet.NOBODY;
     private int goodReviews;
-    /** Kept from one leadership to the next, because a member that fails whenever it leads causes an election. */
+    /** Kept across leaderships, because each transfer to a member that fails whenever it leads costs an election. */
     private int attempts;
     private long attemptedNs;
 
@@ -117,7 +117,9 @@ final class Preference extends ReplicaPart
         }
     }
 
-    /** The operator has also chosen this leader over peers that are no better than one that was passed over. */
+    /**
+     * Returns the preferred successor, if any. Passing over a peer also rules out all peers with no better priority.
+     */
     private int best()
     {
         int best = MemberSet.NOBODY;

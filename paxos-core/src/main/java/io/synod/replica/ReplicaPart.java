@@ -13,7 +13,7 @@ import io.synod.role.Links;
 import io.synod.role.ReadLease;
 import io.synod.session.LogState;
 
-/** What all parts of a replica work with. */
+/** Base class with the components that all parts of a replica share. */
 abstract class ReplicaPart
 {
     final ReplicaConfig config;
@@ -31,7 +31,7 @@ abstract class ReplicaPart
     final Campaign campaign;
     final ReadLease lease;
 
-    /** For the replica itself. Replays the journal, which may change the group. */
+    /** Creates the shared components. Replays the journal, which may change the group. */
     ReplicaPart(
         final ReplicaConfig config,
         final Group group,
@@ -56,7 +56,7 @@ abstract class ReplicaPart
         lease = new ReadLease(memberId, group, links);
     }
 
-    /** For a part that works with what another one has. */
+    /** Shares another part's components. */
     ReplicaPart(final ReplicaPart other)
     {
         config = other.config;

@@ -6,7 +6,7 @@ import io.synod.protocol.Proposal;
 import io.synod.role.ReadLease;
 import io.synod.role.ReadRounds;
 
-/** Linearizable reads at the leader, which write nothing. To be used on the replica's thread. */
+/** Linearizable reads on the leader, which write nothing to the log. Use only on the replica thread. */
 @Internal
 public final class ReplicaReads
 {
@@ -24,9 +24,9 @@ public final class ReplicaReads
     }
 
     /**
-     * Lets leaders answer reads for a while without asking a quorum for each. Call this before the first input. When it
-     * is elected, this member decides nothing for the duration, because another one may still answer. A leader uses the
-     * least duration of all voters. The default, 0, means no leases.
+     * Enables read leases, so that leaders need not ask a quorum for each read. Call this before the first input. Once
+     * elected, this member decides nothing for the duration, because the previous leader may still serve reads. A
+     * leader's lease uses the shortest duration of all voters. The default, 0, disables leases.
      */
     public void leases(final long durationNs)
     {
@@ -34,10 +34,10 @@ public final class ReplicaReads
     }
 
     /**
-     * Begins a read and returns its number. All that was acknowledged to anybody before is in the slots up to
-     * {@link Replica#decidedThrough()} as it is now. The read may be answered from there when {@link #confirmed()}
-     * reaches the number while this member still leads the same ballot. Otherwise returns a code of {@link Proposal}:
-     * {@code WINDOW_FULL} if this leader does not know yet what earlier ones have decided.
+     * Starts a read and returns its round. Everything acknowledged to any client so far is in the slots up to the
+     * current {@link Replica#decidedThrough()}. The read may be served from that state once {@link #confirmed()}
+     * reaches the round while this member still leads at the same ballot. On failure, returns a {@link Proposal} code:
+     * {@code WINDOW_FULL} if this leader does not know yet what earlier leaders decided.
      */
     public long start()
     {
@@ -49,18 +49,15 @@ public final class ReplicaReads
     }
 
     /**
-     * Whether a read that has just begun may be answered at once, because a lease lasts. If not, it has to wait for
-     * {@link #confirmed()}. The time is of the replica's clock, and must be taken after the read came.
+     * Whether a lease allows a read to be served immediately. If not, the read must wait for {@link #confirmed()}.
+     * {@code nowNs} must be read from the replica's clock after the read arrived.
      */
     public boolean isCovered(final long nowNs)
     {
         return memberRole.isLeader() && leader.pipeline.hasDecidedOwn() && lease.covers(leader.ballot(), nowNs);
     }
 
-    /**
-     * The number of the last read for which a quorum has confirmed that this member led when it began; 0 if there is
-     * none.
-     */
+    /** The last read round in which this member's leadership was confirmed; 0 if there is none. */
     public long confirmed()
     {
         return rounds.confirmed();

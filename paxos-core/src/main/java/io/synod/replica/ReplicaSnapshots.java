@@ -6,7 +6,7 @@ import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
 import io.synod.session.LogState;
 
-/** What snapshots need from a replica: the state of its log, and that it goes on behind one of a peer. */
+/** A replica's snapshot operations: copying the log's state, and installing a peer's snapshot. */
 @Internal
 public final class ReplicaSnapshots extends ReplicaPart
 {
@@ -21,9 +21,9 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * Begins to copy the state of the log as it is now. {@link Replica#doWork} goes on with it in small steps. Returns
-     * the last slot that it stands for; {@link Slot#NONE} if nothing is decided, if the journal is full, or if this
-     * member was admitted by a membership that its log has not reached yet.
+     * Starts copying the log's current state; {@link Replica#doWork} continues the copy incrementally. Returns the last
+     * slot that the copy covers. Returns {@link Slot#NONE} if nothing is decided, if the journal is full, or if this
+     * member's log has not reached the membership that admitted it.
      */
     public long start()
     {
@@ -44,9 +44,9 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * Goes on behind a snapshot of a peer, because peers have truncated slots that this member lacks. The snapshot must
-     * be durable on this member's disk, so that the next start gets it or a newer one. Returns false, with nothing
-     * changed, if it is not needed any more, if this member campaigns, or if its disk is behind or full.
+     * Installs a peer's snapshot, for a member that lacks slots that its peers have truncated. The snapshot must be
+     * durable on this member's disk, so that a restart finds it or a newer one. Returns false, with nothing changed, if
+     * the snapshot is no longer needed, if this member is not a follower, or if its disk is lagging or full.
      */
     public boolean install(final LogState snapshot)
     {

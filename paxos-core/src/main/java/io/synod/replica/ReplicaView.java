@@ -6,7 +6,7 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.role.Acceptor;
 
-/** Numbers of a replica for counters, tools and checkers. To be read on the replica's thread. */
+/** A replica's state for metrics, tools and checkers. Use only on the replica thread. */
 @Internal
 public final class ReplicaView extends ReplicaPart
 {
@@ -76,7 +76,7 @@ public final class ReplicaView extends ReplicaPart
         return leader.pipeline.proposedThrough();
     }
 
-    /** The last slot that a voter has told this leader to have accepted. */
+    /** The last slot that a voter has acknowledged to this leader. */
     public long ackedThroughOf(final int peer)
     {
         return leader.pipeline.acceptedThrough(peer);
@@ -97,13 +97,13 @@ public final class ReplicaView extends ReplicaPart
         return elector.isLeaderAlive(step.nowNs());
     }
 
-    /** How far the journal says that the log is decided: a restart begins there. */
+    /** The last slot that the journal marks as decided. A restart resumes there. */
     public long markedThrough()
     {
         return log.marks.markedThrough();
     }
 
-    /** The position at which the record that says so ends. The record counts when it is durable. */
+    /** The end position of that mark, which takes effect once it is durable. */
     public long markPosition()
     {
         return log.marks.markPosition();
@@ -119,19 +119,19 @@ public final class ReplicaView extends ReplicaPart
         return group.membership();
     }
 
-    /** Whether this member knows that it was removed, or that another incarnation has its place. */
+    /** Whether this member knows that it was removed, or replaced by another incarnation. */
     public boolean isRemoved()
     {
         return farewell.isRemoved();
     }
 
-    /** Whether this member was removed, and the others need its help no longer, so that it may stop for good. */
+    /** Whether this member was removed and the others no longer need it, so that it may stop permanently. */
     public boolean checkDismissed()
     {
         return farewell.checkOver();
     }
 
-    /** The membership in force, with incarnations and addresses. Read only. */
+    /** The current membership, with incarnations and addresses. Read-only. */
     public Group group()
     {
         return group;
@@ -186,8 +186,8 @@ public final class ReplicaView extends ReplicaPart
     }
 
     /**
-     * A line for people who ask why there is a campaign, or why there is none: the voters with good links as bits, how
-     * many of them have lost the leader, and the campaign's stage.
+     * Describes the election state for diagnostics: the voters with good links as a bit mask, how many of them have
+     * lost the leader, and the campaign's stage.
      */
     public String describeElection()
     {

@@ -6,8 +6,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 
 /**
- * Judges for how long a replica with standing heartbeats needs no step. It looks only at this replica, so peers need
- * not agree, and any input or change of a node's pulses ends the rest ({@code docs/internals/idle-logs.md}).
+ * Computes how long a replica with standing heartbeats can sleep. The decision is local, so peers need not agree. Any
+ * input, or a change in a node's pulses, wakes the replica ({@code docs/internals/idle-logs.md}).
  */
 final class Rest extends ReplicaPart
 {
@@ -52,7 +52,7 @@ final class Rest extends ReplicaPart
             memberRole.isLeader() && !elector.isLeaderAlive(nowNs);
     }
 
-    /** Followers that wait for their turn to campaign must not take the time that the running campaigns need. */
+    /** Followers that are waiting for their turn to campaign must not take CPU time from the running campaigns. */
     private long followerRestNs()
     {
         if (elector.isLeaderAlive(step.nowNs()) || !elector.mayCampaign(step.nowNs()))
@@ -62,7 +62,7 @@ final class Rest extends ReplicaPart
         return heartbeats.isCampaignLimitReached() ? config.timing().leaderTimeoutNs() / 2 : 0;
     }
 
-    /** Each pulse of a leader below the promise is answered with a nack, until one arrives. */
+    /** Whether a peer still leads at a ballot below the promise. Each of its pulses is nacked until it steps down. */
     private boolean hearsOutdatedLeader()
     {
         final long peers = MemberSet.without(links.heard(step.nowNs()), memberId);

@@ -3,7 +3,7 @@ package io.synod.replica;
 
 import io.synod.annotation.Internal;
 
-/** Why a member began to campaign, or ceased to lead. For people: nothing depends on it. */
+/** Why a member started a campaign or stepped down. Used only for diagnostics. */
 @Internal
 public enum RoleCause
 {
@@ -13,18 +13,18 @@ public enum RoleCause
     /** It campaigns: no leader was alive. */
     LEADER_LOST,
 
-    /** It campaigns because the leader has asked it to, or leads no longer because a peer has followed that wish. */
+    /** It campaigns at the leader's request, or has stepped down because its successor is campaigning. */
     HANDED_OVER,
 
-    /** It campaigns because its host has told it to. */
+    /** It campaigns because {@code Replica.campaign} was called. */
     ORDERED,
 
-    /** It leads no longer: its disk has made no progress. */
+    /** It stepped down because its disk stalled. */
     DISK_STALLED,
 
-    /** It leads no longer: it reaches too few voters, or has lost its vote. */
+    /** It stepped down because it reaches too few voters, or is no longer a voter. */
     NO_QUORUM,
 
-    /** It leads no longer: another member campaigns or leads at a higher ballot. */
+    /** It stepped down because another member campaigns or leads at a higher ballot. */
     HIGHER_BALLOT
 }

@@ -3,11 +3,13 @@ package io.synod.replica;
 
 import io.synod.protocol.Verify;
 
-/** The input that is being handled: the time at which it is, and a count of the inputs that changed nothing. */
+/** The context of the input being handled: the current time, a reentrancy guard, and counters of ignored inputs. */
 final class Step
 {
     private final long[] ignored = new long[Ignored.values().length];
-    /** Stays true after an exception, so that every further input throws; and stops a port that calls back. */
+    /**
+     * Detects reentrant calls from a port. It also stays true after an exception, so that every further input throws.
+     */
     private boolean isRunning;
     private long nowNs;
     private long timeNs;
@@ -23,7 +25,7 @@ final class Step
         isRunning = false;
     }
 
-    /** Ends with what the input returns. */
+    /** Ends the input and passes its result through. */
     long end(final long result)
     {
         end();

@@ -4,12 +4,15 @@ package io.synod.replica;
 import io.synod.protocol.MemberSet;
 
 /**
- * Whom a leader hands over to because its journal is full: a peer that has room, the whole log, and the links to lead.
- * If that fails, it is another one's turn after a pause. If nobody is better off, the leader stays, and answers reads.
+ * Chooses the peer to which a leader with a full journal transfers leadership: one with free space, the whole log, and
+ * the links to lead. If a transfer fails, another peer is tried after a delay. If no peer qualifies, the leader stays
+ * and serves reads.
  */
 final class Successor extends ReplicaPart
 {
-    /** How often the pause doubles at most. It starts short, because the first try may only have been too slow. */
+    /**
+     * The delay doubles at most this many times. It starts short, because the first attempt may only have been slow.
+     */
     private static final int MAX_BACKOFF = 6;
     private static final int LAST_CHOICE = 1 << 20;
 
@@ -30,19 +33,21 @@ final class Successor extends ReplicaPart
         tries = 0;
     }
 
-    /** Slow peers still stored what this member had proposed: that says nothing against the one that was asked. */
+    /**
+     * Resets the backoff after a transfer timed out with slots still undecided, which was not the chosen peer's fault.
+     */
     void onTriedTooEarly()
     {
         tries = Math.min(tries, 1);
     }
 
-    /** Whether a hand-over can still be hoped to succeed: until the first one has failed, clients need not be told. */
+    /** Whether no transfer has been retried yet. Clients are not notified of the full disk during the first attempt. */
     boolean isFirstTry()
     {
         return tries <= 1;
     }
 
-    /** The peer to hand over to now; {@link MemberSet#NOBODY} if this member should go on. */
+    /** Returns the peer to transfer leadership to now, or {@link MemberSet#NOBODY}. */
     int find(final PeerStreams streams, final long decidedThrough, final long nowNs)
     {
         if (!room.isFull())

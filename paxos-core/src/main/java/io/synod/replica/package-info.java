@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * One member of a group. {@link io.synod.replica.Replica} is the only entrance; behind it there is one class for each
- * role that a member can play.
+ * One member of a group. {@link io.synod.replica.Replica} is the only entry point, and delegates to one class per role.
  *
  * <pre>
  *   host  --- offer, doWork, ... ---&gt; Replica    --+--&gt; Follower    promises, accepts, learns, catches up
  *   peers --- onX ------------------&gt; PeerInputs --+--&gt; Candidate   collects promises, recovers slots
  *                                                  +--&gt; Leader      proposes, replicates, decides, hands over
  *
- *   MemberRole   which of the three this member plays now, and every change of it
- *   LocalLog     this member's copy of the log, and the answers that wait for its disk
- *   Heartbeats   what peers are told at intervals
+ *   MemberRole   which of the three this member has now, and every transition
+ *   LocalLog     this member's copy of the log, and the responses that wait for its disk
+ *   Heartbeats   periodic status messages to peers
  * </pre>
  *
  * May import: role, session, port, quorum, protocol.

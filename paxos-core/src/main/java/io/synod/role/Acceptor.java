@@ -12,31 +12,31 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * What was promised, and the chain of what was accepted ({@code docs/internals/protocol.md} 2 and 4; phases 1b and 2b
- * of "Paxos Made Simple" 2.2).
+ * The Paxos acceptor: the promised ballot, and the <em>chain</em> of consecutive slots accepted at one ballot
+ * ({@code docs/internals/protocol.md} 2 and 4; phases 1b and 2b of "Paxos Made Simple" 2.2).
+ *
  * <pre>
  *    slots    1 ............ decided by others ............ | chainFrom .... acceptedThrough |
  *             each below chainFrom is decided               | each accepted at chainBallot   |
  *
- *    staged   recovered slots of a newer ballot, aside until the fence is here:
+ *    staged   recovered slots of a newer ballot, kept apart until the fence arrives:
  *                                      | stagedFrom .... stagedThrough | ... fence
  * </pre>
- * Every change is one record of the journal, and {@code onXRecord} is the only code that makes it: a live step appends
- * the record and then calls it, a restart calls it again for each record. So the state after a crash is the state that
- * the durable records were written in. A live step returns the end position of its record, or {@link Journal#FULL}, in
- * which case nothing has changed.
+ * Every state change is one journal record, and only the {@code onXRecord} methods apply it. They are called after the
+ * record is appended, and again during replay, so the state after a crash is the state as of the last durable record. A
+ * method that appends returns the end position of its record, or {@link Journal#FULL} if nothing changed.
  * <p>
  * Invariants: {@code chainBallot <= promisedBallot}; {@code stagedBallot <= promisedBallot};
- * {@code chainFrom <= acceptedThrough + 1}; promisedBallot never falls; at one chainBallot neither chainFrom nor
- * acceptedThrough falls.
+ * {@code chainFrom <= acceptedThrough + 1}. {@code promisedBallot} never decreases, and within one {@code chainBallot}
+ * neither do {@code chainFrom} and {@code acceptedThrough}.
  */
 @Internal
 public final class Acceptor implements RecordHandler
 {
-    /** How an entry that is to be accepted fits what is stored. */
+    /** How an incoming entry relates to the stored ones. */
     public enum Fit
     {
-        /** It can be stored: it continues the stream, starts it anew further up, or replaces a damaged entry. */
+        /** It can be stored: it continues the stream, restarts it at a later slot, or replaces a damaged entry. */
         NEXT,
         /** It is stored already. */
         DUPLICATE,
@@ -45,7 +45,7 @@ public final class Acceptor implements RecordHandler
     }
 
     private final JournalRecords journal;
-    /** The same journal; null if it is only read. */
+    /** The same object as {@code journal}, or null if the journal is read-only. */
     private final Journal writer;
     private final ChainDamage damage;
     private final StagedChain staged;
@@ -73,15 +73,15 @@ public final class Acceptor implements RecordHandler
         damage.findFrom(chainFrom, chainFrom, acceptedThrough);
     }
 
-    /** What a member had accepted, by a journal that is only read. It can accept and promise nothing more. */
+    /** Rebuilds an acceptor's state from a read-only journal. The result cannot accept or promise. */
     public static Acceptor recall(final JournalRecords journal)
     {
         return new Acceptor(journal, null);
     }
 
     /**
-     * How an entry fits what is stored. Its ballot must not be below {@link #promisedBallot()}; {@code streamFrom} is
-     * the first slot of the stream it came in.
+     * Classifies an incoming entry, whose ballot must be at least {@link #promisedBallot()}. {@code streamFrom} is the
+     * first slot of the leader's stream to this member.
      */
     public Fit fit(final long ballot, final long slot, final long streamFrom)
     {
@@ -99,8 +99,8 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * The slot that this member needs next from the leader of a ballot: the one that continues the stream, or the first
-     * one with a damaged entry. {@link Slot#NONE} if nothing of that ballot is stored.
+     * Returns the slot that this member needs next from a ballot's leader: the first damaged slot, or else the one that
+     * continues the stream. Returns {@link Slot#NONE} if nothing is stored at that ballot.
      */
     public long expectedSlot(final long ballot)
     {
@@ -112,7 +112,7 @@ public final class Acceptor implements RecordHandler
         return through == Slot.NONE ? Slot.NONE : through + 1;
     }
 
-    /** Whether this member holds the value that an entry without a body names, undamaged. */
+    /** Whether this member has an undamaged copy of the value with this entry's slot, origin and checksum. */
     public boolean holdsValue(final Entry entry)
     {
         return journal.read(entry.slot(), scratch) &&
@@ -122,7 +122,7 @@ public final class Acceptor implements RecordHandler
 
     /**
      * Stores an entry that is {@link Fit#NEXT}, and raises the promise to its ballot. {@code streamFrom} is the first
-     * slot of the stream it came in, {@code fence} the last recovered slot of its ballot.
+     * slot of the leader's stream, and {@code fence} is the last slot that the ballot recovered.
      */
     public long accept(final long streamFrom, final long fence, final Entry entry)
     {
@@ -139,7 +139,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /** As {@link #accept}, for a value that is stored already, as {@link #holdsValue} has checked. */
+    /** Like {@link #accept}, for a value that is already stored. The caller must have checked {@link #holdsValue}. */
     public long reAccept(final long ballot, final long streamFrom, final long fence, final long slot)
     {
         Verify.that(
@@ -152,7 +152,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /** As {@link #accept}, for an entry of this member as leader, whose body lies open at the journal's tail. */
+    /** Like {@link #accept}, for the leader's own entry, whose body was written in place at the journal's tail. */
     public long acceptOwn(final long streamFrom, final long fence, final Entry entry)
     {
         final long position = writer.closeBody(streamFrom, fence, entry);
@@ -173,10 +173,10 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * Stores an entry that a peer knows to be decided, of the slot after the last one known decided here. It replaces
-     * what was accepted for the slot at an older ballot, and raises the promise to its own ballot, so that no leader
-     * below that ballot can undo the decision. The same value is stored again if its ballot is higher now: a member
-     * that fetches it from here must raise its promise too.
+     * Stores a decided entry from a peer, for the slot after this member's last decided one. The entry replaces any
+     * value accepted at an older ballot, and raises the promise to its ballot, so that no older leader can undo the
+     * decision. A value that is already stored is stored again if its ballot is now higher, because a member that
+     * fetches it from here must raise its promise too.
      */
     public long takeDecided(final Entry entry)
     {
@@ -193,10 +193,12 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * A snapshot stands for all slots up to one from now on: as if each of them had been filled in by a peer. Accepted
-     * entries above it stay, and so does the ballot of the chain. Staged slots go, because they may begin below it. The
-     * slot must not be below {@link #decidedHint()}. The ballot is the greatest of the snapshot's entries: no leader
-     * below it can undo their decision.
+     * Records that a snapshot replaces all slots through {@code slot}, as if each had been fetched from a peer.
+     * Accepted entries above the slot and the chain's ballot are kept. Staged slots are dropped, because they may start
+     * below the slot.
+     * <p>
+     * The slot must be at least {@link #decidedHint()}. The ballot is the highest of the snapshot's entries; promising
+     * it keeps older leaders from undoing those decisions.
      */
     public long install(final long ballot, final long slot)
     {
@@ -208,10 +210,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /**
-     * Fills in the state with which a journal can begin. Returns false while recovered slots are staged: their records
-     * are needed.
-     */
+    /** Fills in a checkpoint. Returns false while recovered slots are staged, because their records must be kept. */
     public boolean describe(final AcceptorState into)
     {
         into.chain(promisedBallot, chainBallot, chainFrom, acceptedThrough);
@@ -281,10 +280,9 @@ public final class Acceptor implements RecordHandler
     }
 
     /**
-     * The last slot that this member may vouch for at its chain's ballot; never one from the first damaged entry on.
-     * Slots that were filled in count too while no ballot above the chain's is promised: the chain's leader has the
-     * same values in them. An entry decided at a higher ballot may be one that this leader does not know. Returns
-     * {@link Slot#NONE} if there is no such slot.
+     * Returns the last slot that this member may acknowledge at its chain's ballot, or {@link Slot#NONE}. It is always
+     * before the first damaged entry. Fetched slots are included only while no higher ballot is promised, because the
+     * chain's leader then has the same values. That leader may not know an entry that was decided at a higher ballot.
      */
     public long vouchedThrough()
     {
@@ -326,13 +324,13 @@ public final class Acceptor implements RecordHandler
         return staged.through();
     }
 
-    /** The last slot that is decided for certain, by the records of the journal. More slots may be decided. */
+    /** The last slot that the journal's records show to be decided. Later slots may be decided too. */
     public long decidedHint()
     {
         return decidedHint;
     }
 
-    /** The slot continues the chain, starts it anew further up, or replaces a damaged entry inside it. */
+    /** Adds a slot that continues the chain, restarts it at a later slot, or replaces a damaged entry in it. */
     private void extendChain(final long slot)
     {
         if (slot > acceptedThrough + 1)
@@ -344,7 +342,7 @@ public final class Acceptor implements RecordHandler
         acceptedThrough = Math.max(acceptedThrough, slot);
     }
 
-    /** Replaces the chain by the staged one in a single step. Older entries above the fence are void. */
+    /** Atomically replaces the chain with the staged one, and discards entries of older ballots above the fence. */
     private void adoptStaged(final long fence)
     {
         journal.dropAbove(fence, staged.ballot());

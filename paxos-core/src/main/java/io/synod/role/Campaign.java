@@ -13,17 +13,16 @@ import io.synod.protocol.Verify;
 import io.synod.quorum.Group;
 
 /**
- * Phase 1 of one ballot ({@code docs/internals/protocol.md} 3; phase 1 of "Paxos Made Simple" 2.2, for all slots at
- * once): collects promises. When a phase-1 quorum of them is whole, it knows the fence and the value of each recovered
- * slot.
+ * Phase 1 of one ballot, for all slots at once ({@code docs/internals/protocol.md} 3; "Paxos Made Simple" 2.2).
+ * Complete promises from a phase-1 quorum determine the <em>fence</em>, which is the last slot to recover, and the
+ * value of each slot up to it.
  * <p>
- * The candidate then accepts these values in its own journal, one after the other, and fetches the bodies that it
- * lacks. When the slot {@code fence} is stored, it leads.
+ * The candidate then accepts these values into its own journal in order, fetching the bodies that it lacks. It becomes
+ * the leader once the slot {@code fence} is stored.
  */
 @Internal
 public final class Campaign
 {
-    /** Where a campaign stands. */
     public enum Stage
     {
         /** No campaign. */
@@ -37,7 +36,7 @@ public final class Campaign
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** Parts that report slots further away are ignored: the headers of 16 million slots take a gigabyte. */
+    /** Parts that reach further ahead than this are ignored, because 16 million headers need a gigabyte of memory. */
     private static final int MAX_RECOVERED_SLOTS = 1 << 24;
 
     private final Group group;
@@ -66,8 +65,8 @@ public final class Campaign
     }
 
     /**
-     * Begins a campaign at a ballot that this member's own acceptor has promised, from the first slot whose decided
-     * value it does not hold.
+     * Starts a campaign at a ballot that this member's own acceptor has promised. {@code newFromSlot} is the first slot
+     * whose decided value this member lacks.
      */
     public void start(final long newBallot, final long newFromSlot, final long nowNs)
     {
@@ -91,13 +90,16 @@ public final class Campaign
         stage = Stage.IDLE;
     }
 
-    /** Takes a part of a promise of exactly this ballot. Parts are taken in order; a missing one is asked for again. */
+    /**
+     * Handles a part of a promise for this campaign's ballot. Parts must arrive in order; a lost one is requested
+     * again.
+     */
     public void onPromise(final int from, final PromisePart part, final long nowNs)
     {
         final boolean continues = part.fromSlot() <= wantedFrom[from] && part.slotLimit() >= wantedFrom[from];
         if (part.fromSlot() > wantedFrom[from] && gapFrom[from] != wantedFrom[from])
         {
-            // A part was lost: make a prepare due at once, but only once for each lost part.
+            // A part was lost. Resend the prepare immediately, but only once per lost part.
             gapFrom[from] = wantedFrom[from];
             askedNs[from] = NEVER;
         }
@@ -126,10 +128,10 @@ public final class Campaign
     }
 
     /**
-     * Whether the values of all recovered slots are known, so that {@link #recover} may be called. That takes whole
-     * promises of a phase-1 quorum, and for a slot whose value nobody can send any more, such a quorum without the
-     * members that have it damaged. If a promise of a higher chain has only begun, it must become whole first: its
-     * first slots alone would mix two chains.
+     * Whether the values of all recovered slots are known, so that {@link #recover} may be called. This requires
+     * complete promises from a phase-1 quorum. If no member can supply a slot's value, the quorum must exclude the
+     * members whose copy is damaged. A partial promise with a higher chain ballot must be completed first, because
+     * using only its first slots would mix two chains.
      */
     public boolean hasQuorum()
     {
@@ -152,8 +154,8 @@ public final class Campaign
     }
 
     /**
-     * Whether a voter has truncated slots that the candidate does not hold. The decided entries of these slots may
-     * exist no more, and what other voters report for them may be older values. The campaign must be given up then.
+     * Whether a voter has truncated slots that the candidate lacks. The campaign must then be abandoned: the decided
+     * entries may no longer exist anywhere, and other voters may report older values for those slots.
      */
     public boolean isBelowTruncation()
     {
@@ -168,15 +170,15 @@ public final class Campaign
     }
 
     /**
-     * Ends phase 1: from now on the recovered values are stored. If every member that has accepted a value holds it
-     * damaged, and a phase-1 quorum of the others has never accepted it, then neither its slot nor a later one was
-     * decided: the fence is set before that slot.
+     * Ends phase 1 and starts storing the recovered values. If all reported copies of a value are damaged, and a
+     * phase-1 quorum of other members never accepted it, then neither its slot nor any later one was decided. The fence
+     * is then set before that slot.
      */
     public void recover()
     {
         fence = fenceOf(fromSlot - 1);
         certainThrough = recovered.firstMembership(fence - 1);
-        // New members decide what follows: the promises of this campaign may not report all of it.
+        // The new membership decides the later slots, so this campaign's promises may not report them all.
         if (certainThrough != Slot.NONE)
         {
             fence = certainThrough;
@@ -207,29 +209,30 @@ public final class Campaign
     }
 
     /**
-     * Whether the next recovered slot turned out to be decided, and must be stored as such. That is so up to an entry
-     * that replaces the membership, if others follow it: nobody proposes them before that one is decided. The promises
-     * of this campaign say nothing certain of those others, because new members decide them. So the campaign ends when
-     * the entry is stored, and the next one is among the new members.
+     * Whether the next recovered slot is known to be decided, and must be stored as decided. This is true up to a
+     * membership entry that is followed by other entries, because no leader proposes those until the membership entry
+     * is decided. The new membership decides the later entries, so this campaign's promises are not conclusive for
+     * them. The campaign therefore ends once the membership entry is stored, and the next one runs in the new
+     * membership.
      */
     public boolean isNextCertain()
     {
         return nextSlot <= certainThrough;
     }
 
-    /** Whether all slots are stored for which {@link #isNextCertain} held. */
+    /** Whether all slots for which {@link #isNextCertain} was true have been stored. */
     public boolean hasFoundMembership()
     {
         return certainThrough != Slot.NONE && nextSlot > certainThrough;
     }
 
-    /** The greatest ballot at which the next recovered value was accepted, as far as members have said. */
+    /** The highest ballot that any promise reported for the next recovered value. */
     public long nextBallot()
     {
         return recovered.ballot(nextSlot);
     }
 
-    /** The next recovered slot is stored at this ballot. */
+    /** Called when the next recovered slot has been stored. */
     public void onStored(final long nowNs)
     {
         nextSlot++;
@@ -246,7 +249,7 @@ public final class Campaign
         return recovered.holders(slot);
     }
 
-    /** A member does not hold the value of a slot any more. */
+    /** Records that a member no longer has the value of a slot. */
     public void holdsNot(final int memberId, final long slot)
     {
         if (slot >= fromSlot && slot <= fence)
@@ -255,7 +258,7 @@ public final class Campaign
         }
     }
 
-    /** Whether a prepare to a voter is due. If so, the next one is due after the interval. */
+    /** Whether a prepare to a voter is due. If so, schedules the next one after the interval. */
     public boolean takePrepareTurn(final int peer, final long nowNs, final long intervalNs)
     {
         if (isWhole(peer) || nowNs - askedNs[peer] < intervalNs)
@@ -302,7 +305,7 @@ public final class Campaign
         return nextSlot;
     }
 
-    /** When a part of a promise was last taken, or a value last stored, by the clock that {@link #start} was given. */
+    /** The last time a part of a promise arrived or a value was stored, on the clock passed to {@link #start}. */
     public long progressNs()
     {
         return progressNs;
@@ -318,7 +321,9 @@ public final class Campaign
         return greatest;
     }
 
-    /** The promise with the greatest (chainBallot, acceptedThrough) is the source: entries above its end are void. */
+    /**
+     * Returns the end of the promise with the highest (chainBallot, acceptedThrough). Entries above it are discarded.
+     */
     private long fenceOf(final long decidedThrough)
     {
         long sourceBallot = Ballot.NONE;

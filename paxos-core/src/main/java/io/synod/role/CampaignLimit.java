@@ -4,8 +4,8 @@ package io.synod.role;
 import io.synod.annotation.Internal;
 
 /**
- * Bounds the campaigns that the named logs of a node run at one time. Without it, a slow node could delay all of them
- * beyond their timeouts, again and again. Belongs to the replicas' thread.
+ * Limits the concurrent campaigns of a node's named logs. Without it, a slow node could delay all of them past their
+ * timeouts, repeatedly. Used only by the thread that runs the replicas.
  */
 @Internal
 public final class CampaignLimit

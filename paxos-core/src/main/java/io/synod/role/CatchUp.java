@@ -7,8 +7,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
 /**
- * Fetches decided slots that this member lacks, some at a time and in order. A peer that does not answer in time is
- * followed by the next one.
+ * Fetches the decided slots that this member lacks, in order, one range at a time. If a peer does not respond in time,
+ * the next peer is asked.
  */
 @Internal
 public final class CatchUp
@@ -25,7 +25,7 @@ public final class CatchUp
     private long missedSlot = -1;
     private long behindSinceNs = NEVER;
     private long seenDecided = Slot.NONE;
-    /** When the open fetch was sent; {@code NEVER} once it has been answered. */
+    /** When the outstanding fetch was sent; {@code NEVER} once it has been answered. */
     private long askedNs = NEVER;
 
     public CatchUp(final Outbox outbox, final Limits limits, final LinkTimes times)
@@ -37,13 +37,14 @@ public final class CatchUp
     }
 
     /**
-     * Sends a fetch, if one is due. Without a hole that is only after a while, since the leader's stream usually brings
-     * the slots. The stream is not late while a hole or the leader's own response to a fetch has held it up.
+     * Sends a fetch if one is due. Without a hole, it waits first, because the leader's stream usually delivers the
+     * slots. Time in which a hole, or the leader's own response to a fetch, held up the stream does not count toward
+     * that wait.
      *
-     * @param hasHole   whether the leader's stream will not bring the next slot.
+     * @param hasHole   whether the leader's stream will not deliver the next slot.
      * @param chainFrom the first slot of this member's chain.
-     * @param ahead     peers that hold more decided slots.
-     * @param leader    the leader followed: it is asked only if the others lack the slots or do not answer.
+     * @param ahead     the peers that have more decided slots.
+     * @param leader    the leader, as a set. It is asked only if the others lack the slots or do not respond.
      */
     public int work(
         final long decidedThrough,
@@ -76,7 +77,7 @@ public final class CatchUp
         return ask(others != MemberSet.EMPTY ? others : ahead, decidedThrough + 1, chainFrom, nowNs);
     }
 
-    /** Whether the leader's accepts may have been queued behind its response for as long as the stream may be late. */
+    /** Whether the leader's accepts may have been queued behind its fetch response for a whole stream timeout. */
     private boolean hasHeldUpStream(final int leader, final long nowNs)
     {
         return askedNs != NEVER && timer.peer() == leader && nowNs - askedNs >= streamTimeoutNs(leader, nowNs);
@@ -87,24 +88,22 @@ public final class CatchUp
         return 2 * times.retransmitNs(leader) + times.deliveryNs(leader, nowNs);
     }
 
-    /**
-     * The next slot, now the last decided one, has come from a peer: it is still sending, so the next fetch can wait.
-     */
+    /** Called when a fetched slot has been stored. The peer is still sending, so the fetch timeout restarts. */
     public void onFilled(final int from, final long decidedThrough, final long nowNs)
     {
         seenDecided = decidedThrough;
         timer.onStored(from, nowNs);
     }
 
-    /** An accept has come from a leader, or from a former one. */
+    /** Called for each accept from the current leader or a former one. */
     public void onAccept(final int from, final long nowNs)
     {
         timer.onAccept(from, nowNs);
     }
 
     /**
-     * The leader's stream has brought an entry that leaves no gap. So it is not late, even if that decides nothing
-     * here: the entry may be staged, or one that a fetch has overtaken.
+     * Called when the leader's stream delivers an entry without a gap. The stream is then not late, even if
+     * {@code decidedThrough} does not advance: the entry may be staged, or may have been fetched already.
      */
     public void onStreamed(final int leader, final long nowNs)
     {
@@ -114,15 +113,15 @@ public final class CatchUp
         }
     }
 
-    /** The next slot has come, but this member could not store it. */
+    /** Called when the next slot has arrived but could not be stored. */
     public void onDropped()
     {
         timer.onDropped();
     }
 
     /**
-     * Another slot than the next one has come. If it is a later one, the next one was lost: it is fetched again at
-     * once, but only once for each slot.
+     * Called when a slot other than the next one arrives. If that shows the next slot to be lost, it is fetched again
+     * immediately, but only once per slot.
      */
     public void onOther(final int from, final long slot, final long decidedThrough, final long nowNs)
     {
@@ -133,7 +132,7 @@ public final class CatchUp
         }
     }
 
-    /** This member campaigns now, and would drop the rest of the response. */
+    /** Cancels the fetch when this member starts a campaign, because it would drop the rest of the response. */
     public void abandon(final long decidedThrough, final long nowNs)
     {
         if (timer.cutShort(outbox, decidedThrough + 1, responseLimit, MemberSet.NOBODY, nowNs))
@@ -159,7 +158,7 @@ public final class CatchUp
         return 1;
     }
 
-    /** More slots from a distant peer, but none that it has not decided, and none that the chain already holds. */
+    /** Fetches more slots from a distant peer, but only slots that it has decided and that the local chain lacks. */
     private long slotLimit(final int peer, final long fromSlot, final long chainFrom)
     {
         final long limit =

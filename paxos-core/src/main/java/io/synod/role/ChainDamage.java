@@ -5,8 +5,8 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.Slot;
 
 /**
- * The first damaged entry of an acceptor's chain: a new one must replace it, and nothing from it on is vouched for.
- * Damage is found by the replay at a start, and never later.
+ * Tracks the first damaged entry in an acceptor's chain. Nothing from that slot on is acknowledged until the entry is
+ * replaced. Damage is detected only by the replay at startup.
  */
 final class ChainDamage
 {
@@ -45,7 +45,7 @@ final class ChainDamage
         first = slot <= acceptedThrough ? slot : Slot.NONE;
     }
 
-    /** An entry was stored: if it has replaced the first damaged one, the next one counts. */
+    /** Called after an entry was stored. If it replaced the first damaged entry, finds the next one. */
     void update(final long chainFrom, final long acceptedThrough)
     {
         if (first != Slot.NONE)

@@ -11,9 +11,10 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * Holds back each answer that vouches for state until that state is durable. The journal is sequential, so one position
- * covers everything before it: that of a promise also covers the entries that the promise reports. Only this class
- * sends {@code accepted} and {@code promise}; the member's own votes for itself pass through it too.
+ * Delays each response that acknowledges state until that state is durable. The journal is sequential, so a durable
+ * position covers all earlier records: once a promise is durable, so are the entries that it reports. Only this class
+ * sends {@code accepted} and {@code promise}, and the member's votes for itself pass through it too.
+ *
  * <pre>
  *    append --- hold(end position) ---&gt; [ ring ] --- onDurable(position) ---&gt; flush: one cumulative accepted
  * </pre>
@@ -41,7 +42,7 @@ public final class DurabilityGate
     private long promisePosition;
     private long promiseBallot = Ballot.NONE;
 
-    /** An empty gate with room for this many acknowledgements, a power of two. */
+    /** Creates a gate for a fixed number of pending acknowledgements, which must be a power of two. */
     public DurabilityGate(final int memberId, final int capacity, final Outbox outbox, final PromiseStream promises)
     {
         this(memberId, capacity, capacity, outbox, promises);
@@ -66,8 +67,8 @@ public final class DurabilityGate
     }
 
     /**
-     * Starts from a recovered journal: everything in it is durable, and is acknowledged again if a leader asks.
-     * {@code chainThrough} is the last slot that the acceptor vouches for.
+     * Initializes the gate after replay. Everything in the journal is durable, and is acknowledged again if a leader
+     * asks. {@code chainThrough} is the last slot that the acceptor may acknowledge.
      */
     public void recovered(final long position, final long chainBallot, final long chainThrough)
     {
@@ -76,13 +77,16 @@ public final class DurabilityGate
         acceptedThrough = chainThrough;
     }
 
-    /** Whether there is no room for one more acknowledgement. An accept must be ignored then; the leader repeats it. */
+    /** Whether no further acknowledgement can be held. An accept must then be ignored; the leader will resend it. */
     public boolean isFull()
     {
         return tail - head >= maxCapacity;
     }
 
-    /** Holds the acknowledgement of the slots through one, until the record that ends at a position is durable. */
+    /**
+     * Holds the acknowledgement of all slots up to {@code through}, until the record that ends at {@code position} is
+     * durable.
+     */
     public void holdAccepted(final long position, final long ballot, final long through)
     {
         Verify.that(!isFull(), "the gate has room");
@@ -109,7 +113,10 @@ public final class DurabilityGate
         return longer;
     }
 
-    /** Holds a promise with the headers from a slot on. It replaces an earlier one, whose ballot can no longer win. */
+    /**
+     * Holds a promise that reports headers from {@code fromSlot} on. It replaces any earlier promise, whose ballot is
+     * obsolete.
+     */
     public void holdPromise(final long position, final long ballot, final long fromSlot)
     {
         promisePosition = position;
@@ -118,7 +125,9 @@ public final class DurabilityGate
         promises.start(ballot, fromSlot);
     }
 
-    /** A decided entry was stored. The next part of a promise may report it, and so must wait for its record. */
+    /**
+     * Called when a fetched entry was stored. The next part of a promise may report it, so it must be durable first.
+     */
     public void onFilled(final long position)
     {
         promisePosition = Math.max(promisePosition, position);
@@ -126,8 +135,8 @@ public final class DurabilityGate
     }
 
     /**
-     * A candidate asks again because parts of the promise were lost: sends the headers from a slot on again. The
-     * promise may be older than this member's last restart; the journal holds it before its tail.
+     * Resends a promise from {@code fromSlot} on, for a candidate that lost parts of it. If the promise predates the
+     * last restart, its position is unknown, so the journal's tail position is used.
      */
     public void repeatPromise(final long ballot, final long fromSlot, final long tailPosition)
     {
@@ -141,13 +150,13 @@ public final class DurabilityGate
         }
     }
 
-    /** An accept came again: sends the acknowledgement again, since the first one may be lost. */
+    /** Resends the acknowledgement after a duplicate accept, because the first one may have been lost. */
     public void repeatAccepted(final long ballot)
     {
         isAcceptedDue |= ballot == acceptedBallot;
     }
 
-    /** The disk has the journal up to a position, which never falls. */
+    /** Called when the journal is durable up to a position. The position never decreases. */
     public void onDurable(final long position)
     {
         Verify.that(position >= durablePosition, "the durable position never falls", position, durablePosition);
@@ -168,7 +177,7 @@ public final class DurabilityGate
         return ballot == promiseBallot && promisePosition <= durablePosition;
     }
 
-    /** Whether something waits for the disk. */
+    /** Whether a held response is waiting for the disk. */
     public boolean isWaiting()
     {
         return heldPosition > durablePosition;
@@ -196,7 +205,7 @@ public final class DurabilityGate
         return sent;
     }
 
-    /** The last of its own slots that the leader of a ballot may acknowledge now; {@link Slot#NONE} if none is due. */
+    /** Returns the leader's acknowledgement to itself: its last durable slot, or {@link Slot#NONE} if none is due. */
     public long takeOwnAccepted(final long ballot)
     {
         if (isAcceptedDue && acceptedBallot == ballot)
@@ -207,7 +216,7 @@ public final class DurabilityGate
         return Slot.NONE;
     }
 
-    /** The next part of this member's promise to itself, if that is durable; else null. */
+    /** Returns the next part of this member's promise to itself, or null if there is none or it is not durable yet. */
     public PromisePart takeOwnPromise(final Acceptor acceptor, final long decidedThrough)
     {
         if (!promises.isActive() || Ballot.memberId(promiseBallot) != memberId || !isPromiseDurable(promiseBallot))
@@ -228,7 +237,7 @@ public final class DurabilityGate
         }
         if (acceptor.promisedBallot() != promiseBallot || acceptor.chainBallot() == promiseBallot)
         {
-            // A higher ballot was promised, or the candidate leads already: it needs the promise no more.
+            // The promise is no longer needed: a higher ballot was promised, or the candidate already leads.
             promises.stop();
             return 0;
         }

@@ -8,15 +8,15 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
 /**
- * Decided entries that have overtaken an earlier one of a fetch. They wait here for their turn, as in TCP's
- * out-of-order queue. If they were dropped, each reordered response would cost a timeout, and a member could fetch more
- * slowly than the log grows. This class allocates, but only when a link has reordered or lost an entry.
+ * Buffers fetched entries that arrived out of order, like TCP's out-of-order queue. If they were dropped, each
+ * reordered response would cost a timeout, and a member could fetch more slowly than the log grows. This class
+ * allocates, but only when a link has reordered or lost an entry.
  */
 @Internal
 public final class EarlyEntries
 {
     private static final int MAX_BYTES = 256 << 10;
-    /** About the heap that an entry takes without its body. */
+    /** The approximate heap size of an entry without its body. */
     private static final int OVERHEAD = 192;
 
     /** By slot; null while there are none. */
@@ -25,7 +25,7 @@ public final class EarlyEntries
     private long lowestSlot;
     private int bytes;
 
-    /** Keeps a copy of an entry, unless there is no room for it. */
+    /** Keeps a copy of an entry, unless the buffer is full. */
     public void add(final Entry entry)
     {
         if (entry.length() > MAX_BYTES - OVERHEAD - bytes || entries != null && entries.containsKey(entry.slot()))

@@ -8,8 +8,8 @@ import io.synod.quorum.Group;
 
 /**
  * Decides whether the leader is alive, and if not, when to campaign ({@code docs/internals/protocol.md} 6). A member
- * campaigns only when a phase-1 quorum of voters with good links has lost the leader too. Heartbeats say so, which
- * saves a pre-vote. Before a campaign it waits a random time, so that members seldom campaign against each other.
+ * campaigns only when a phase-1 quorum of voters with good links has lost the leader too. Heartbeats carry that
+ * information, so no pre-vote round is needed. A random delay before each campaign makes competing campaigns rare.
  */
 @Internal
 public final class Elector
@@ -24,7 +24,9 @@ public final class Elector
 
     private static final long NOT_DUE = Long.MAX_VALUE;
     private static final int MAX_BACKOFF = 2;
-    /** More than all other reasons to wait together, but for low priorities. */
+    /**
+     * The extra delay of a member with a full journal. It exceeds all other delays together, except for low priorities.
+     */
     private static final int TIMEOUTS_WITHOUT_ROOM = 2;
 
     private final int memberId;
@@ -40,7 +42,9 @@ public final class Elector
     private long dueNs = NOT_DUE;
     private long lostSinceNs = NOT_DUE;
     private long deferredUntilNs = Long.MIN_VALUE / 2;
-    /** The peers whose longest round trip is part of {@link #deferredUntilNs}, and that part. */
+    /**
+     * The candidates that this member defers to, and the round trip that {@link #deferredUntilNs} includes for them.
+     */
     private long deferredTo;
     private long deferredRoundTripNs;
     private int lag;
@@ -48,8 +52,8 @@ public final class Elector
     private boolean isAtOnce;
 
     /**
-     * A member that follows no leader yet. Each step of the priority, from 0, makes it wait longer before it campaigns;
-     * a priority in the membership comes first. No other member may have the jitter's seed.
+     * Creates an elector that follows no leader yet. A higher {@code priority} number delays campaigns; a priority
+     * assigned in the membership overrides it. The jitter's seed must differ between members.
      */
     public Elector(
         final int memberId,
@@ -72,7 +76,8 @@ public final class Elector
     }
 
     /**
-     * The leader of a ballot was heard, or this member leads at it. It is followed if it is higher than the last one.
+     * Follows a ballot if it is higher than the current one. Called for a leader's messages, and when this member is
+     * elected.
      */
     public void follow(final long ballot)
     {
@@ -84,7 +89,7 @@ public final class Elector
         }
     }
 
-    /** This member has ended its own leadership. */
+    /** Called when this member steps down. */
     public void unfollow()
     {
         followedBallot = Ballot.NONE;
@@ -92,7 +97,7 @@ public final class Elector
         lostSinceNs = NOT_DUE;
     }
 
-    /** A campaign of this member has failed: the next random wait can be twice as long. */
+    /** Doubles the range of the next random delay, up to a limit. */
     public void onCampaignFailed()
     {
         failedCampaigns = Math.min(failedCampaigns + 1, MAX_BACKOFF);
@@ -100,8 +105,8 @@ public final class Elector
     }
 
     /**
-     * This member gives way to a candidate, which is one of a {@link MemberSet}. It does not campaign for a leader
-     * timeout and a round trip, because the candidate's next message cannot arrive sooner than that round trip.
+     * Defers to a candidate, which is one of a {@link MemberSet}. This member does not campaign for a leader timeout
+     * plus a round trip, because the candidate's next message cannot arrive sooner than that round trip.
      */
     public void deferToCandidate(final long nowNs, final long candidates)
     {
@@ -112,8 +117,8 @@ public final class Elector
     }
 
     /**
-     * Shortens a deferral if the round trip turns out shorter, or the candidate falls silent. One late heartbeat can
-     * make the estimate many timeouts long, and peers may be unable to elect anybody while this member defers.
+     * Shortens a deferral if the round trip estimate drops or the candidate goes silent. One late heartbeat can inflate
+     * the estimate to many timeouts, and peers may be unable to elect a leader while this member defers.
      */
     public void reviewDeferral(final long nowNs)
     {
@@ -127,7 +132,7 @@ public final class Elector
     }
 
     /**
-     * A leader had to step down only because a peer has promised a higher ballot: it campaigns without a random wait.
+     * Skips the next campaign's delay, for example after stepping down only because a peer promised a higher ballot.
      */
     public void campaignAtOnce()
     {
@@ -135,7 +140,7 @@ public final class Elector
     }
 
     /**
-     * Whether there is a leader that can decide: its heartbeats come, and say that it still leads and reaches a quorum.
+     * Whether the leader can make progress: its heartbeats arrive, and report that it still leads and reaches a quorum.
      */
     public boolean isLeaderAlive(final long nowNs)
     {
@@ -148,7 +153,7 @@ public final class Elector
         {
             return isQuorumConnectedLeader(nowNs);
         }
-        // One that has lost its vote may not know that yet. Nobody takes its entries, so it would lead for ever.
+        // A leader that is no longer a voter may not know it yet. Its entries are ignored, so it would lead forever.
         return group.isVoter(leader) &&
             links.isHeard(leader, nowNs) &&
             links.leaderBallot(leader) == followedBallot &&
@@ -156,10 +161,10 @@ public final class Elector
     }
 
     /**
-     * Whether this member has helped a candidate within half a leader timeout. It then tells its peers that it has not
-     * lost its leader. Otherwise two candidates that do not hear each other would depose each other again and again by
-     * a voter that hears both. The time is only half as long as this member's own wait, so that others soon replace a
-     * candidate that dies.
+     * Whether this member has deferred to a candidate within the last half leader timeout. Its heartbeats then report
+     * that it has not lost its leader. Otherwise, two candidates that cannot reach each other would keep deposing each
+     * other through a voter that reaches both. The period is only half of this member's own deferral, so that others
+     * soon replace a candidate that dies.
      */
     public boolean hasJustHelped(final long nowNs)
     {
@@ -167,8 +172,8 @@ public final class Elector
     }
 
     /**
-     * Whether this member could decide as leader. That takes good links to a phase-2 quorum only, which may be the
-     * smaller one.
+     * Whether this member could decide entries as the leader. That needs good links only to a phase-2 quorum, which may
+     * be smaller than a phase-1 quorum.
      */
     public boolean isQuorumConnectedLeader(final long nowNs)
     {
@@ -185,8 +190,8 @@ public final class Elector
     }
 
     /**
-     * The voters that count for this member as a leader: all that it has good links to. But those without room for
-     * entries count only if nobody else, whom one of them hears, reaches enough that have room.
+     * Returns the voters that count toward this member's quorum connectivity: those with good links to it. Voters with
+     * full journals are excluded if one of these peers hears a phase-2 quorum of voters that have space.
      */
     private long useful(final long nowNs)
     {
@@ -208,9 +213,7 @@ public final class Elector
         return good;
     }
 
-    /**
-     * What a leader should do now: step down after a leader timeout without a quorum, or if it does not vote any more.
-     */
+    /** Advises a leader to step down after a leader timeout without a quorum, or if it is no longer a voter. */
     public Advice adviseLeader(final long nowNs)
     {
         failedCampaigns = 0;
@@ -231,7 +234,7 @@ public final class Elector
     }
 
     /**
-     * What a follower should do now: campaign when its wait is over. It waits longer if it has a hole, that is, if it
+     * Advises a follower to campaign once its delay has passed. The delay is longer if it has a hole, that is, if it
      * lacks decided slots that a peer can send.
      */
     public Advice adviseFollower(
@@ -258,7 +261,7 @@ public final class Elector
         isAtOnce = false;
         if (isAtOnceNow)
         {
-            // Only the wait is left out. The checks above are not: another leader may be at work by now.
+            // Skip only the delay, not the checks above: another leader may have been elected by now.
             return Advice.CAMPAIGN;
         }
         if (nowNs < deferredUntilNs)
@@ -271,7 +274,7 @@ public final class Elector
             lag = (hasHole ? 1 : 0) + (links.anyBetterLog(good, chainBallot, acceptedThrough) ? 1 : 0);
             dueNs = nowNs + waitNs() + (leavesItToOthers(nowNs) ? TIMEOUTS_WITHOUT_ROOM * leaderTimeoutNs : 0);
         }
-        // Time for the prepare of a better candidate to arrive, by the newest estimate.
+        // Allow time for a better candidate's prepare to arrive, using the latest round trip estimate.
         if (nowNs < dueNs + lag * times.longestRoundTripNs(good))
         {
             return Advice.NOTHING;
@@ -280,15 +283,15 @@ public final class Elector
         return Advice.CAMPAIGN;
     }
 
-    /** Whether a follower that has lost its leader campaigns when its wait is over, unless new messages arrive. */
+    /** Whether a follower that has lost its leader will campaign after its delay, unless new messages arrive. */
     public boolean mayCampaign(final long nowNs)
     {
         return isQuorumConnectedCandidate(nowNs) && countLeaderLost(links.goodVoters(nowNs)) >= group.quorum().phase1();
     }
 
     /**
-     * The {@link MemberSet} of other voters that have room for commands and could lead; empty if those with room are
-     * too few to decide anything.
+     * Returns the {@link MemberSet} of other voters that have journal space and could lead. It is empty if those with
+     * space are fewer than a phase-2 quorum.
      */
     public long successors(final long nowNs)
     {
@@ -297,7 +300,7 @@ public final class Elector
             withRoom & links.quorumConnected() : MemberSet.EMPTY;
     }
 
-    /** A leader without room is of no use to clients. */
+    /** Whether this member's journal is full and another voter could lead. A full leader cannot take commands. */
     private boolean leavesItToOthers(final long nowNs)
     {
         return room.isFull() && successors(nowNs) != MemberSet.EMPTY;
@@ -322,7 +325,7 @@ public final class Elector
 
     private long waitNs()
     {
-        // Short at first: if two candidates meet, the higher ballot wins at once and little time is lost.
+        // Start with a short range: if two candidates collide, the higher ballot wins at once and little time is lost.
         final long rangeNs = (leaderTimeoutNs / 4) << failedCampaigns;
         return jitter.below(rangeNs) + lag * (leaderTimeoutNs / 2) +
             group.priority(memberId, priority) * (leaderTimeoutNs / 4);

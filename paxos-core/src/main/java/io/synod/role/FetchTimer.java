@@ -9,7 +9,7 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class FetchTimer
 {
-    /** Accepts may go on for ever, so they prolong the wait only to so many timeouts. */
+    /** Accepts may keep arriving indefinitely, so they extend the wait to at most this many timeouts. */
     private static final int MAX_TIMEOUTS_BEHIND_ACCEPTS = 8;
 
     /** One for the request and its response, and two in which the transport can notice and repair a loss. */
@@ -19,7 +19,7 @@ public final class FetchTimer
     private int peer = MemberSet.NOBODY;
     private long progressNs = Long.MIN_VALUE / 2;
     private long acceptNs = Long.MIN_VALUE / 2;
-    /** Fetches that were lost since the last entry arrived, and how often that has doubled the timeout. */
+    /** The number of fetches lost since the last entry arrived, and how many times the timeout has doubled. */
     private int losses;
     private int expiries;
     private boolean isDropped;
@@ -31,7 +31,10 @@ public final class FetchTimer
         this.times = times;
     }
 
-    /** A fetch was sent to one of a {@link MemberSet} of peers. The timeout doubles when each has had its turn. */
+    /**
+     * Called when a fetch is sent to one of a {@link MemberSet} of peers. The timeout doubles after each full round of
+     * them.
+     */
     public void onAsked(final int to, final long peers, final boolean isRepeated, final long nowNs)
     {
         losses = isRepeated && times.isMeasured(to) ? losses + 1 : 0;
@@ -42,7 +45,7 @@ public final class FetchTimer
         isResponding = false;
     }
 
-    /** The next entry has arrived and is stored. */
+    /** Called when the next entry has arrived and been stored. */
     public void onStored(final int from, final long nowNs)
     {
         isResponding |= from == peer && times.isMeasured(peer);
@@ -52,8 +55,9 @@ public final class FetchTimer
     }
 
     /**
-     * Another entry than the next one has arrived, so many slots after it. Returns whether that shows the next one to
-     * be lost. It does not if the entry may belong to an earlier fetch: the response is then queued behind the rest.
+     * Called when an entry arrives that is {@code slotsAhead} after the next one. Returns whether this shows that the
+     * next entry was lost. It does not if the entry may belong to an earlier fetch, because the current response is
+     * then still queued behind it.
      */
     public boolean onOther(final int from, final long slotsAhead, final long nowNs)
     {
@@ -69,7 +73,7 @@ public final class FetchTimer
         return slotsAhead == 1 || slotsAhead > 0 && isResponding;
     }
 
-    /** An accept has arrived. The response may be queued behind more of them. */
+    /** Called when an accept arrives. The fetch response may be queued behind more accepts. */
     public void onAccept(final int from, final long nowNs)
     {
         if (from == peer && times.isMeasured(peer))
@@ -78,7 +82,7 @@ public final class FetchTimer
         }
     }
 
-    /** The next entry has arrived but was not stored: there is no point in waiting for its delivery. */
+    /** Called when the next entry has arrived but was not stored, so there is no point in waiting for its delivery. */
     public void onDropped()
     {
         isDropped = times.isMeasured(peer);
@@ -102,9 +106,9 @@ public final class FetchTimer
     }
 
     /**
-     * Ends the response to the last fetch, unless the {@code next} fetch goes to the same peer. It may only be late,
-     * and its entries would arrive twice. A fetch of one slot does that, because it replaces the peer's last fetch.
-     * Returns whether one was sent.
+     * Cancels the rest of the last fetch, unless the {@code next} fetch goes to the same peer. The response may only be
+     * late, and its entries would then arrive twice. To cancel, this sends a one-slot fetch, which replaces the earlier
+     * one at the peer. Returns whether that fetch was sent.
      */
     public boolean cutShort(
         final Outbox outbox, final long fromSlot, final long slotLimit, final int next, final long nowNs)
@@ -113,7 +117,7 @@ public final class FetchTimer
             outbox.sendFetch(peer, fromSlot, fromSlot + 1);
     }
 
-    /** How many fetches from measured peers were lost since the last entry arrived. */
+    /** The number of fetches lost since the last entry arrived. Only peers with a round trip estimate count. */
     public int losses()
     {
         return losses;

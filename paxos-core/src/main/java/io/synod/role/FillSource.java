@@ -10,8 +10,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
 /**
- * Sends entries to peers that fetch them: one range for each peer, and a few entries in each step, so that this
- * member's own work goes on. A new fetch of a peer replaces its last one.
+ * Serves peers' fetches. It keeps one range per peer, and sends a few entries per duty cycle so as not to delay this
+ * member's own work. A peer's new fetch replaces its previous one.
  */
 @Internal
 public final class FillSource
@@ -37,8 +37,8 @@ public final class FillSource
     }
 
     /**
-     * A peer fetches the entries in {@code [fromSlot, slotLimit)}, of which a limited number is sent. If the
-     * first one is truncated here, the others are of no use to it: it then tries other members, or gets a snapshot.
+     * Starts serving {@code [fromSlot, slotLimit)}, up to a maximum number of slots. If the first slot is truncated
+     * here, nothing is sent, because the rest is useless to the peer. It will try other members, or fetch a snapshot.
      */
     public void onFetch(final int from, final long fromSlot, final long slotLimit)
     {
@@ -66,7 +66,7 @@ public final class FillSource
         }
     }
 
-    /** Sends the next few entries to each peer that waits for some. */
+    /** Sends the next few entries to each peer with an outstanding fetch. */
     public int work(final long decidedThrough)
     {
         int sent = 0;
@@ -77,13 +77,15 @@ public final class FillSource
         return sent;
     }
 
-    /** The {@link io.synod.protocol.Heartbeat#sendingLength} for a peer that has the decided slots up to one. */
+    /** The {@link io.synod.protocol.Heartbeat#sendingLength} to report to a peer. */
     public int sendingLength(final int peer, final long peerDecidedThrough)
     {
         return peerDecidedThrough + 1 < slotLimits[peer] ? sentLengths[peer] : 0;
     }
 
-    /** Returns the peers that need a heartbeat now, because they would not wait long enough for their entries. */
+    /**
+     * Returns the peers that need a heartbeat now. It announces a long entry, so that their fetch does not time out.
+     */
     public long takeUninformed()
     {
         final long peers = uninformed;
@@ -111,7 +113,7 @@ public final class FillSource
             }
             if (journal.read(nextSlots[peer], scratch))
             {
-                // The peer must also wait for an entry that the outbox holds back.
+                // Announce the entry first: the peer must also wait for one that is delayed by back pressure.
                 onSending(peer, scratch.length());
                 if (!outbox.sendFill(peer, decidedThrough, scratch))
                 {

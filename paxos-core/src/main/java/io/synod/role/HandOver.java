@@ -4,8 +4,9 @@ package io.synod.role;
 import io.synod.annotation.Internal;
 
 /**
- * Transfer of leadership (Ongaro, "Consensus: Bridging Theory and Practice", 3.10): the leader takes no new commands,
- * waits until the chosen peer has accepted the whole log, and asks it to campaign. After a timeout the leader goes on.
+ * The state of a leadership transfer (Ongaro, "Consensus: Bridging Theory and Practice", 3.10). The leader stops taking
+ * commands, waits until the chosen peer has accepted the whole log, and asks it to campaign. After a timeout, the
+ * leader resumes.
  */
 @Internal
 public final class HandOver

@@ -5,14 +5,14 @@ import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 
 /**
- * Whether this member's journal has room for commands. Its next file may only be late, so a lack of room counts when it
- * has lasted for a while. It ends with the next file, which has room for many entries: so this does not flicker on a
- * disk that is nearly full. Times are nanoseconds of one monotonic clock.
+ * Tracks whether this member's journal has space for commands. The next segment may only be late, so the journal counts
+ * as full only after space has been lacking for a while. Space returns a whole segment at a time, so the state does not
+ * flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
  */
 @Internal
 public final class JournalRoom
 {
-    /** Shorter than a client's timeout for its leader: while a command waits, the messages behind it wait too. */
+    /** Shorter than a client's leader timeout, because a waiting command blocks the messages queued behind it. */
     static final long LATE_NS = 400_000_000L;
 
     private static final long HAS_ROOM = Long.MAX_VALUE;
@@ -23,7 +23,7 @@ public final class JournalRoom
     private boolean isExcused;
     private boolean isFull;
 
-    /** Begins as having room. A leader needs room for the longest entry to take any command. */
+    /** The journal has space if the longest batch fits, because a leader must be able to take any command. */
     public JournalRoom(final Journal journal, final int maxBatchLength)
     {
         this.journal = journal;
@@ -45,8 +45,8 @@ public final class JournalRoom
     }
 
     /**
-     * The process did not run for a while, and could not make the next file either. Only one pause is excused until
-     * there is room, or repeated pauses would hide a full disk.
+     * Discounts a process pause, during which the next segment could not be created either. Only one pause is
+     * discounted until there is space again, or repeated pauses would hide a full disk.
      */
     public void onPause(final long pauseNs)
     {
@@ -57,13 +57,13 @@ public final class JournalRoom
         }
     }
 
-    /** Whether there is no room at this moment: enough of a reason to leave the lead to others. */
+    /** Whether there is no space right now, which is reason enough to prefer another leader. */
     public boolean isLacking()
     {
         return lackingSinceNs != HAS_ROOM;
     }
 
-    /** Whether there has been none for so long that somebody must make room. */
+    /** Whether space has been lacking for so long that the disk is considered full. */
     public boolean isFull()
     {
         return isFull;

@@ -14,9 +14,8 @@ import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
- * What this member knows to be decided and holds: every slot up to {@code decidedThrough}, without a gap. When a slot
- * becomes decided, its sequence and time are checked against the slots before it, and its commands go into the table of
- * sessions.
+ * Tracks the decided prefix of this member's log, which ends at {@code decidedThrough}. For each newly decided slot, it
+ * checks the sequence and time against the previous slot, and updates the sessions, saved positions and membership.
  */
 @Internal
 public final class Learner
@@ -27,15 +26,16 @@ public final class Learner
     private final Group group;
     private final Entry scratch = new Entry();
 
-    /** Inclusive; falls only by a restart, which begins at the last slot that the journal's records say is decided. */
+    /**
+     * Inclusive. It decreases only at a restart, which resumes at the last slot that the journal records as decided.
+     */
     private long decidedThrough = Slot.NONE;
     private long nextSequence = 1;
-    /** Starts at 0, so that a clock set before 1970 gives time 0: times in messages are not negative. */
+    /** Starts at 0, so that a clock set before 1970 yields time 0. Times in messages must not be negative. */
     private long lastTimeNs;
     /** The greatest ballot of the entries up to {@code decidedThrough}. */
     private long greatestBallot = Ballot.NONE;
 
-    /** Starts at the empty log. */
     public Learner(
         final Journal journal, final SessionTable sessions, final SavedPositions positions, final Group group)
     {
@@ -45,7 +45,7 @@ public final class Learner
         this.group = group;
     }
 
-    /** Goes on behind a snapshot whose slot is not below {@link #decidedThrough()}. */
+    /** Continues after a snapshot, whose slot must be at least {@link #decidedThrough()}. */
     public void load(final LogState state)
     {
         Verify.that(
@@ -60,9 +60,9 @@ public final class Learner
     }
 
     /**
-     * Learns that the values held up to a slot are the decided ones. Stops before a damaged slot, which must be filled
-     * in first, and before a truncated one, which takes a snapshot. The slot must not be below
-     * {@link #decidedThrough()}. Returns the bytes of the bodies of the newly decided slots.
+     * Marks the stored values through {@code slot} as decided; {@code slot} must be at least {@link #decidedThrough()}.
+     * Stops before a damaged slot, which must be fetched first, and before a truncated one, which needs a snapshot.
+     * Returns the total body length of the newly decided slots.
      */
     public long advanceTo(final long slot)
     {
@@ -86,9 +86,10 @@ public final class Learner
     }
 
     /**
-     * How far this member may call slots decided when a leader says how far it has decided. Only the chain of the same
-     * ballot holds that leader's values. If slots below the chain are missing, nothing behind them counts, even if the
-     * journal holds older entries there. Returns {@link #decidedThrough()} if nothing new is decided.
+     * Returns the last slot that this member may treat as decided, given a leader's {@code decidedThrough}. Only a
+     * chain at the leader's ballot is known to have the leader's values. If slots below the chain are missing, no
+     * progress is possible, even if the journal has older entries for them. Returns {@link #decidedThrough()} if
+     * nothing new is decided.
      */
     public long provedBy(final Acceptor acceptor, final long ballot, final long leaderDecided)
     {

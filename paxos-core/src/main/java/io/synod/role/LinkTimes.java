@@ -7,31 +7,31 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 
 /**
- * The round trip to each peer, and the timeouts that follow from it ({@code docs/internals/protocol-timers.md}).
+ * Estimates the round trip to each peer, and derives timeouts from it ({@code docs/internals/protocol-timers.md}).
  * Heartbeats carry timestamps and echo them, as TCP segments do (RFC 7323), so no sample is ambiguous.
  * <p>
- * The estimate is the smallest sample of the last one or two leader timeouts. Unlike the average of RFC 6298 it
- * forgets a paused process with the first good sample, so that a pause does not slow the failover after it. Peers
- * that send no timestamps have no estimate, and get the configured intervals. Methods that return a time or a factor
- * also accept {@link MemberSet#NOBODY}.
+ * The estimate is the smallest sample of the last one or two leader timeouts. Unlike the average of RFC 6298, it
+ * recovers from a process pause with the first good sample, so a pause does not slow a later failover. Peers that send
+ * no timestamps have no estimate, and get the configured intervals. Methods that return a time or a factor also accept
+ * {@link MemberSet#NOBODY}.
  */
 @Internal
 public final class LinkTimes
 {
-    /** So many bytes take less than a heartbeat interval on the slowest link that is planned for. */
+    /** This many bytes take less than a heartbeat interval on the slowest link that the design assumes. */
     public static final int SHORT_LENGTH = 4096;
 
-    /** The time that a byte takes on that link, which has 1 Mbit/s. On slower ones, backoff takes over. */
+    /** The time per byte on that link, at 1 Mbit/s. Slower links rely on backoff. */
     public static final long NS_PER_BYTE = 8_000;
 
-    /** Timeouts double at most so often. */
+    /** The maximum number of times that a timeout doubles. */
     public static final int MAX_BACKOFF = 4;
 
     /** The upper limit of {@link #fetchFactor}. */
     public static final int MAX_FETCH_FACTOR = 64;
 
     private static final long ROUND_TRIP_PER_FETCH_NS = 4_000_000L;
-    /** A longer sample is the echo of another clock, from before a reboot. */
+    /** A longer sample must be the echo of a timestamp from before a reboot. */
     private static final int MAX_SAMPLE_TIMEOUTS = 16;
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
 
@@ -68,7 +68,9 @@ public final class LinkTimes
         }
     }
 
-    /** Takes the samples of the heartbeats since the last call. The core has no current time when they arrive. */
+    /**
+     * Samples the heartbeats received since the last call. The core does not know the current time when they arrive.
+     */
     public void work(final long nowNs)
     {
         for (int peer = MemberSet.first(fresh); peer != MemberSet.NOBODY; peer = MemberSet.next(fresh, peer))
@@ -102,7 +104,7 @@ public final class LinkTimes
     public long echoNs(final int peer, final long nowNs)
     {
         final long heldNs = nowNs - arrivedNs[peer];
-        // Pulses keep a peer heard for hours, in which the two clocks drift apart by more than a round trip.
+        // Pulses can keep a peer alive for hours, during which the two clocks drift apart by more than a round trip.
         final boolean isRecent = heldNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs();
         return sentNs[peer] != 0 && isRecent && links.isHeard(peer, nowNs) ? sentNs[peer] + heldNs : 0;
     }
@@ -164,19 +166,19 @@ public final class LinkTimes
         return timing.leaderTimeoutNs();
     }
 
-    /** How many times {@link Limits#fetchSlots} to fetch at once, so that distance does not limit the rate. */
+    /** The multiple of {@link Limits#fetchSlots} to fetch at once, so that latency does not limit throughput. */
     public int fetchFactor(final int peer)
     {
         return (int)Math.min(MAX_FETCH_FACTOR, 1 + roundTripNs(peer) / ROUND_TRIP_PER_FETCH_NS);
     }
 
-    /** Never true of an older release, whose heartbeats may only be queued behind its entries. */
+    /** Always false for a peer on an older release, whose heartbeats may merely be queued behind its entries. */
     boolean isDown(final int peer, final long nowNs)
     {
         return isMeasured(peer) && !links.isGood(peer, nowNs);
     }
 
-    /** The last slot that a peer can send as decided, by its last heartbeat. */
+    /** A peer's last decided slot, according to its last heartbeat. */
     long decidedThrough(final int peer)
     {
         return links.decidedThrough(peer);

@@ -10,8 +10,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Which peers this member hears, and what their last heartbeats said. A link is good if both members hear each other.
- * Only good links count for quorums, so a link that works in one direction alone is of no use to either member.
+ * The failure detector: tracks which peers this member <em>hears</em> (has received from within the leader timeout),
+ * and the contents of their last heartbeats. A link is <em>good</em> if both members hear each other. Only good links
+ * count toward quorum connectivity.
  */
 @Internal
 public final class Links
@@ -71,8 +72,8 @@ public final class Links
     }
 
     /**
-     * Other data has arrived from a peer, and its heartbeats may be queued behind more. That keeps the peer alive, but
-     * does not revive it: after a silence, its last heartbeat may be out of date.
+     * Called for other data from a peer, whose heartbeats may be queued behind more of it. This keeps a live peer
+     * alive, but does not revive a silent one, whose last heartbeat may be out of date.
      */
     public void onTraffic(final int from, final long nowNs)
     {
@@ -83,16 +84,16 @@ public final class Links
         }
     }
 
-    /** A pulse has repeated a peer's last heartbeat. That is only a sign of life: it answers no read round. */
+    /** Called when a pulse repeats a peer's last heartbeat. This is only a sign of life, and answers no read round. */
     void onRepeat(final int from, final long pulseNs)
     {
         heardNs[from] = Math.max(pulseNs, heardNs[from]);
     }
 
     /**
-     * This member did not run for a while, and so could not hear its peers: that time does not count as their silence.
-     * Only one pause is excused for each peer until it is heard again. Else a member that pauses often would never
-     * notice a lost peer. The silence of the peers in {@code pulsing} is judged by {@link Pulses} instead.
+     * Discounts a pause of this member, during which it could not hear its peers. Only one pause is discounted per peer
+     * until that peer is heard again, or a member that pauses often would never detect a failure. {@link Pulses}
+     * monitors the peers in {@code pulsing} instead.
      */
     public void onPause(final long sinceNs, final long nowNs, final long pulsing)
     {
@@ -152,13 +153,13 @@ public final class Links
         return good(nowNs) & group.voters();
     }
 
-    /** The voters among {@link #good} that have room for commands, without this member. */
+    /** The other voters among {@link #good} that have journal space for commands. */
     public long withRoom(final long nowNs)
     {
         return MemberSet.without(goodVoters(nowNs), memberId) & ~lackRoom;
     }
 
-    /** The peers that had no room for commands when they were last heard. */
+    /** The peers whose last heartbeats reported no journal space for commands. */
     public long lackRoom()
     {
         return lackRoom;
@@ -166,7 +167,7 @@ public final class Links
 
     public boolean isHeard(final int peer, final long nowNs)
     {
-        // What an earlier incarnation has said is not said of the present one.
+        // A heartbeat from an earlier incarnation does not count for the current one.
         return nowNs - heardNs[peer] < leaderTimeoutNs && digests[peer] == group.digest(peer);
     }
 
@@ -176,7 +177,7 @@ public final class Links
         return quorumConnected;
     }
 
-    /** How long ago a peer was heard; very long if it was not heard since the start. */
+    /** The time since a peer was last heard; very long if it has not been heard since startup. */
     public long silenceNs(final int peer, final long nowNs)
     {
         return nowNs - heardNs[peer];
@@ -220,8 +221,8 @@ public final class Links
     }
 
     /**
-     * The peers that have answered this read round or a later one at the ballot that this member leads, and had
-     * promised nobody else a higher ballot then.
+     * Returns the voters that have answered this read round or a later one at the leader's ballot, without having
+     * promised a higher ballot.
      */
     public long confirming(final long ballot, final long round)
     {
@@ -237,7 +238,7 @@ public final class Links
         return confirming;
     }
 
-    /** For how long a peer decides nothing if it is elected; 0 if it has not said. */
+    /** How long a peer would delay decisions once elected; 0 if it has not reported this. */
     public long holdsBackNs(final int peer)
     {
         return digests[peer] == group.digest(peer) ? holdsBackNs[peer] : 0;
@@ -255,7 +256,7 @@ public final class Links
     }
 
     /**
-     * Whether a peer has a log that ends later than a given one, by the ballot of its chain and then by its last slot.
+     * Whether any of these peers has a more up-to-date log, comparing the chain's ballot first and then its last slot.
      */
     public boolean anyBetterLog(final long members, final long chainBallot, final long acceptedThrough)
     {

@@ -10,12 +10,13 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * A leader's position in its own journal for one peer: what was sent to it, and what it has accepted. If the outbox has
- * no room, the position stays. A peer that is more than a window behind, or back from an outage, gets the newest
- * slots at once, so that its votes count again; it fetches the older ones itself ({@link CatchUp}).
+ * The leader's replication state for one peer, like Raft's {@code nextIndex} and {@code matchIndex}. Under back
+ * pressure the cursor stays in place. A peer that lags by more than a window, or returns from an outage, gets the
+ * newest slots immediately so that its votes count again. It fetches the older slots itself ({@link CatchUp}).
  * <p>
- * A silence may only mean that the link is slow. So unless little is in flight, the leader sends no entry again until
- * the peer reports it missing in response to a probe: a {@code reAccept}, which has no body and arrives after the rest.
+ * Silence may only mean that the link is slow. So unless little is in flight, the leader resends nothing until the peer
+ * reports a gap in response to a <em>probe</em>: a {@code reAccept}, which has no body and arrives after everything
+ * else.
  */
 @Internal
 public final class PeerCursor
@@ -23,10 +24,10 @@ public final class PeerCursor
     /** As in TCP's fast retransmit (RFC 5681, 3.2): one or two gaps may come from reordering, three mean a loss. */
     private static final int GAPS_TO_REWIND = 3;
 
-    /** After this many nanoseconds without an accept, a heartbeat tells the peer how far the leader has decided. */
+    /** If no accept was sent for this long, a heartbeat carries the leader's {@code decidedThrough} to the peer. */
     private static final long LONE_DECIDED_NS = 100_000;
 
-    /** About the bytes that an accept takes on a link without its body. */
+    /** The approximate size of an accept on the wire, without its body. */
     private static final int ACCEPT_LENGTH = 160;
 
     private final int peer;
@@ -40,30 +41,31 @@ public final class PeerCursor
     private long chainFrom;
     private long nextSlot;
     private long ackedThrough;
-    /** The slot that the peer needs next, by its last answer. Slots from here to nextSlot are on their way. */
+    /** The slot that the peer needs next, according to its last response. Slots from here to nextSlot are in flight. */
     private long expectedSlot;
     private long toldDecided;
     private long sentNs;
     private long progressNs;
     private int gapCount;
     private long rewoundNs;
-    /** After a silence only one accept is sent until the peer answers, so that a dead link costs little. */
+    /** After a timeout, only one accept is sent until the peer responds, so that a dead link costs little. */
     private boolean isProbing;
-    /** Probes without a body since the last progress, and whether the last one may still be answered with a gap. */
+    /** The number of probes since the last progress, and whether a gap may still arrive in response to the last one. */
     private int probes;
     private boolean isProbeOpen;
-    /** Much was in flight at the last silence. If it is lost, more would only queue ahead of its repair. */
+    /** Much was in flight at the last timeout. If it was lost, more entries would only delay its retransmission. */
     private boolean isInDoubt;
-    /** The link was down: the peer may acknowledge what it had before, or has fetched, and still lack the rest. */
+    /**
+     * The link was down. The peer may acknowledge slots that it had before, or has fetched, and still lack the rest.
+     */
     private boolean wasDown;
-    /** The peer marks its reports of staged slots, so its response to a probe of such a slot shows no loss. */
+    /** The peer has sent reports of staged slots, so its response to a probe of a staged slot indicates no loss. */
     private boolean isReporting;
-    /** The peer has failed to take the slot that it expects. It may have truncated the values that it promised with. */
+    /** The peer reported a gap at its expected slot. It may have truncated the values that its promise reported. */
     private boolean needsBodies;
-    /** The longest entry sent since the peer last had them all; 0 if all were short. */
+    /** The longest entry sent since the peer was last up to date; 0 if all were short. */
     private int sendingLength;
 
-    /** A cursor without a stream. */
     public PeerCursor(
         final int peer, final Journal journal, final Outbox outbox, final Limits limits, final LinkTimes times)
     {
@@ -74,7 +76,7 @@ public final class PeerCursor
         this.times = times;
     }
 
-    /** Begins a leadership: the stream starts at the first slot of the chain. */
+    /** Starts the stream at the first undecided slot, after an election or a membership change. */
     public void start(final long firstUndecided, final long nowNs)
     {
         ackedThrough = Slot.NONE;
@@ -97,8 +99,9 @@ public final class PeerCursor
     }
 
     /**
-     * The peer has staged the recovered slots before this one, and must not acknowledge them yet. It repeats that for
-     * each probe and duplicate, so a report without progress is no reason to send anything again.
+     * Handles a report that the peer has staged the recovered slots before {@code slot}, which it must not acknowledge
+     * yet. The peer repeats the report for each probe and duplicate, so a report without progress triggers no
+     * retransmission.
      */
     public void onReport(final long slot, final Pipeline pipeline, final long nowNs)
     {
@@ -110,8 +113,8 @@ public final class PeerCursor
     }
 
     /**
-     * The peer says which slot it needs next, because later ones came. Older releases also send their reports in this
-     * way. {@link Slot#NONE} means that the peer has nothing of this stream.
+     * Handles the peer's request for {@code slot}, sent because later slots arrived first. Older releases also send
+     * their reports this way. {@link Slot#NONE} means that the peer has nothing from this stream.
      */
     public void onGap(final long slot, final Pipeline pipeline, final long nowNs)
     {
@@ -135,18 +138,18 @@ public final class PeerCursor
         else if (wanted == expectedSlot && ++gapCount >= GAPS_TO_REWIND &&
             nowNs - rewoundNs >= times.retransmitNs(peer))
         {
-            // At most once in the interval, because gaps come twice where messages do.
+            // Rewind at most once per interval, because duplicated messages cause duplicated gaps.
             rewoundNs = nowNs;
             gapCount = 0;
-            // Only one accept until the peer has taken it: else each gap would make the leader send a whole window.
+            // Send one accept until the peer has stored it. Otherwise each gap would resend a whole window.
             nextSlot = wanted;
             isProbing = true;
         }
     }
 
     /**
-     * Sends entries as far as the window allows. The campaign that won the ballot knows which peer holds which
-     * recovered value.
+     * Sends as many entries as the window allows. The winning campaign knows which peers already have each recovered
+     * value.
      */
     public int send(final Pipeline pipeline, final Campaign campaign, final long nowNs)
     {
@@ -182,8 +185,8 @@ public final class PeerCursor
     }
 
     /**
-     * Whether a heartbeat must tell the peer how far the leader has decided. That waits until no accept was sent to it
-     * for a while, because the next accept usually says it.
+     * Whether a heartbeat must carry {@code decidedThrough} to the peer. The next accept usually carries it, so this is
+     * true only after no accept has been sent for a while.
      */
     public boolean isDecidedUntold(final long decidedThrough, final long nowNs)
     {
@@ -196,7 +199,7 @@ public final class PeerCursor
         return nextSlot >= pipeline.nextSlot() && Math.min(firstUnvouched(), expectedSlot) >= nextSlot;
     }
 
-    /** A message has told the peer how far the leader has decided. */
+    /** Records the {@code decidedThrough} that was last sent to the peer. */
     public void toldDecided(final long decidedThrough)
     {
         toldDecided = decidedThrough;
@@ -219,8 +222,9 @@ public final class PeerCursor
     }
 
     /**
-     * Whether the peer is back from an outage, and an undecided entry can show it its hole. It may have begun to fetch
-     * the decided slots before it heard this leader, so the stream leaves them out.
+     * Whether the peer has returned from an outage, and there is an undecided entry to restart its stream with, which
+     * reveals its hole. The stream skips the decided slots, because the peer may have started fetching them before it
+     * heard this leader.
      */
     private boolean checkReturn(final Pipeline pipeline, final long nowNs)
     {
@@ -260,7 +264,7 @@ public final class PeerCursor
         }
     }
 
-    /** A crash of the peer loses stored slots that it had not acknowledged: after a silence, these are sent again. */
+    /** The first unacknowledged slot. Retransmission starts here, because a crash of the peer can lose such slots. */
     private long firstUnvouched()
     {
         return Math.max(ackedThrough + 1, chainFrom);
@@ -310,7 +314,7 @@ public final class PeerCursor
         return false;
     }
 
-    /** Sends again from a slot that the peer has not acknowledged. */
+    /** Restarts transmission from an unacknowledged slot, one accept at a time until the peer responds. */
     private void rewind(final long slot, final long nowNs)
     {
         nextSlot = slot;

@@ -8,8 +8,8 @@ import io.synod.quorum.AckTable;
 import io.synod.quorum.Group;
 
 /**
- * Phase 2 of one ballot ({@code docs/internals/protocol.md} 4): hands out slots while the window has room, and counts
- * the votes of exactly this ballot.
+ * Phase 2 of one ballot ({@code docs/internals/protocol.md} 4). Assigns slots while the window has capacity, and counts
+ * the votes for exactly this ballot.
  */
 @Internal
 public final class Pipeline
@@ -30,8 +30,8 @@ public final class Pipeline
     }
 
     /**
-     * Begins a leadership with the recovered slots in {@code [firstUndecided, newFence]}, and the bytes of their
-     * bodies. The range may be empty.
+     * Starts a leadership. The recovered slots are {@code [firstUndecided, newFence]}, which may be empty, and
+     * {@code recoveredBytes} is the total length of their bodies.
      */
     public void start(final long newBallot, final long firstUndecided, final long newFence, final long recoveredBytes)
     {
@@ -44,7 +44,7 @@ public final class Pipeline
         acks.reset();
     }
 
-    /** Whether the window has room, in slots and in bytes, for one more undecided slot with a body of this length. */
+    /** Whether one more undecided slot with a body of this length fits the window's slot and byte limits. */
     public boolean hasRoom(final int bytes)
     {
         return proposedThrough - decidedThrough < limits.windowSlots() &&
@@ -56,7 +56,6 @@ public final class Pipeline
         return proposedThrough + 1;
     }
 
-    /** Notes that the next slot has its entry. */
     public void onProposed(final int bytes)
     {
         proposedThrough++;
@@ -64,8 +63,8 @@ public final class Pipeline
     }
 
     /**
-     * A member has accepted the chain of exactly this ballot up to a slot, at most {@link #proposedThrough()}. Returns
-     * {@link #acceptedThrough()}.
+     * Records a member's cumulative acknowledgement at this ballot, which must not exceed {@link #proposedThrough()}.
+     * Returns {@link #acceptedThrough()}.
      */
     public long onAccepted(final int from, final long through)
     {
@@ -73,7 +72,7 @@ public final class Pipeline
         return acceptedThrough();
     }
 
-    /** How far a voter has accepted. */
+    /** The last slot that a voter has acknowledged. */
     public long acceptedThrough(final int memberId)
     {
         return acks.ackedThrough(memberId);
@@ -118,8 +117,8 @@ public final class Pipeline
     }
 
     /**
-     * Whether all recovered slots and the first one of this ballot's own are decided. Before that the leader may not
-     * know all that earlier leaders decided, and must neither answer reads nor change the membership.
+     * Whether all recovered slots and this ballot's first new entry are decided. Until then, the leader may not know
+     * everything that earlier leaders decided, and must neither serve reads nor change the membership.
      */
     public boolean hasDecidedOwn()
     {

@@ -9,13 +9,13 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 
 /**
- * The headers of a promise, read from the journal part by part. Between two parts only decided entries can be filled
- * in, so each part is correct when it is made.
+ * Produces the parts of a promise from the journal, one at a time. Between two parts, the log can change only by
+ * fetched decided entries, so each part is correct when it is produced.
  */
 @Internal
 public final class PromiseStream
 {
-    /** Bounds the time for one part: empty slots take no room in it, and a chain may begin far above the others. */
+    /** Bounds the time to produce a part: empty slots do not fill it, and a chain may start far above other entries. */
     private static final int MAX_PART_SLOTS = 1 << 16;
 
     private final Journal journal;
@@ -29,7 +29,7 @@ public final class PromiseStream
         this.journal = journal;
     }
 
-    /** Begins a promise, or goes on from a slot because parts were lost. */
+    /** Starts a promise, or restarts it from a slot because parts were lost. */
     public void start(final long newBallot, final long fromSlot)
     {
         ballot = newBallot;
@@ -46,7 +46,6 @@ public final class PromiseStream
         return ballot != Ballot.NONE;
     }
 
-    /** Makes the next part. */
     public PromisePart make(final Acceptor acceptor, final long decidedThrough)
     {
         part.summary(
@@ -66,7 +65,7 @@ public final class PromiseStream
         return part.range(nextSlot, Math.max(slot, nextSlot), slot > lastSlot);
     }
 
-    /** The last part was sent: the next one begins after it. */
+    /** Advances past the part that was just sent. */
     public void taken()
     {
         nextSlot = part.slotLimit();
@@ -84,7 +83,7 @@ public final class PromiseStream
         }
         else if (journal.isFaulty(slot))
         {
-            // The header is reported even so: the candidate must know at which ballot a value was accepted.
+            // Report the header of a damaged entry too: the candidate must know at which ballot it was accepted.
             journal.readHeader(slot, scratch);
             part.add(slot, scratch.ballot(), scratch.originBallot(), scratch.checksum(), EntryKind.FAULTY);
         }

@@ -7,25 +7,26 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Pulse;
 
 /**
- * Exchanges a {@link Pulse} with each other node once per heartbeat interval, however many logs there are, and judges
- * for all of them which nodes are alive ({@code docs/internals/idle-logs.md}). Belongs to the replicas' thread.
+ * The failure detector that a node's named logs share. It exchanges one {@link Pulse} with each other node per
+ * heartbeat interval, however many logs there are ({@code docs/internals/idle-logs.md}). Used only by the thread that
+ * runs the replicas.
  */
 @Internal
 public final class Pulses
 {
-    /** The node around the pulses. It must not call back. */
+    /** The node's callbacks. They must not call back into this class. */
     public interface Host
     {
         /** Returns false under back pressure. */
         boolean sendPulse(int to, Pulse pulse);
 
-        /** A node has fallen silent: the replicas that know it must run. */
+        /** A node has gone silent. The replicas that have it as a peer must be woken. */
         void onLost(int peer);
 
-        /** A node is back, or may have lost its state: the replicas that know it must run. */
+        /** A node has returned, or may have lost its state. The replicas that have it as a peer must be woken. */
         void onRenewed(int peer);
 
-        /** Pulses of a node no longer repeat its heartbeat for one log. */
+        /** A node's pulses no longer repeat its heartbeat for one log. */
         void onRevoked(int peer, int logId);
     }
 
@@ -43,7 +44,7 @@ public final class Pulses
     private final long[] heardNs = new long[LIMIT];
     private final long[] linkedNs = new long[LIMIT];
     private final int[] renewals = new int[LIMIT];
-    /** The nodes whose pulses arrive; and those among them whose pulses say that they hear this node. */
+    /** The nodes whose pulses arrive, and the subset that also receives this node's pulses. */
     private long heard;
     private long linked;
     private long excused;
@@ -52,7 +53,7 @@ public final class Pulses
     private long nowNs;
     private long nextNs;
 
-    /** The seed must differ from one start of the node to the next. */
+    /** The seed must differ each time the node starts. */
     public Pulses(final int memberId, final Timing timing, final long seed, final Host host)
     {
         this.memberId = memberId;
@@ -61,7 +62,7 @@ public final class Pulses
         ids = new Jitter(seed);
     }
 
-    /** Takes a pulse. It counts as received at the last call of {@link #work}. */
+    /** Handles a pulse. Its arrival time is taken to be the time of the last {@link #work} call. */
     public void onPulse(final int from, final Pulse pulse)
     {
         if (!isStarted)
@@ -90,7 +91,7 @@ public final class Pulses
         }
     }
 
-    /** Passes on the new revocations. Returns true if all heartbeats of the peer are in doubt. */
+    /** Passes new revocations to the host. Returns true if any of the peer's heartbeats may be stale. */
     private boolean checkRenewal(final int from, final Pulse pulse)
     {
         if (pulse.linkId() != peersLinkIds[from] || revocations[from] < pulse.firstRevocation())
@@ -107,13 +108,13 @@ public final class Pulses
         return false;
     }
 
-    /** Tells the other nodes that pulses no longer repeat the heartbeats that a log has sent so far. */
+    /** Notifies the other nodes that pulses no longer repeat the heartbeats that a log has sent so far. */
     public void revoke(final int logId)
     {
         own.revoke(logId);
     }
 
-    /** Sends the pulses that are due to a {@link MemberSet} of nodes, and notices silent ones. */
+    /** Sends the pulses that are due to a {@link MemberSet} of nodes, and detects silent nodes. */
     public int work(final long nodes, final long now)
     {
         if (!isStarted)
@@ -191,25 +192,24 @@ public final class Pulses
         return MemberSet.contains(linked, peer);
     }
 
-    /** When the last pulse of a node arrived that repeats its heartbeats. */
+    /** The arrival time of the last pulse that repeated a node's heartbeats. */
     long linkedNs(final int peer)
     {
         return linkedNs[peer];
     }
 
-    /** How often all heartbeats of a node came into doubt. */
+    /** How many times all of a node's heartbeats were invalidated. */
     int renewals(final int peer)
     {
         return renewals[peer];
     }
 
-    /** A positive number that is far from all others that this node has used, in this or an earlier process. */
+    /** Returns a random positive id, far from all others that this node has used in this or an earlier process. */
     long newId()
     {
         return 1 + ids.below(ID_LIMIT);
     }
 
-    /** The timing that the pulses follow. */
     public Timing timing()
     {
         return timing;

@@ -7,14 +7,14 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Lets a leader that was confirmed by a quorum answer reads for a while without asking again. Whoever is elected after
- * that holds back for as long: it proposes and replicates, but decides nothing yet
- * ({@code docs/internals/protocol-reads.md} 12). So no member has to withhold its vote, and a restart forgets nothing.
+ * Lets a leader that a quorum has confirmed serve reads for a while without asking again. A newly elected leader waits
+ * out that lease: it proposes and replicates, but decides nothing yet ({@code docs/internals/protocol-reads.md} 12). So
+ * no member has to withhold its vote, and no lease state has to survive a restart.
  */
 @Internal
 public final class ReadLease
 {
-    /** The clocks of two members may differ by one part in this many. */
+    /** The clock rates of two members may differ by one part in this many. */
     private static final int DRIFT_PARTS = 16;
 
     private static final long NOT_YET = Long.MIN_VALUE;
@@ -38,7 +38,7 @@ public final class ReadLease
         this.links = links;
     }
 
-    /** Sets for how long this member holds back when it is elected; 0 makes leaders ask for each read. */
+    /** Sets how long this member delays decisions once elected. With 0, leaders ask a quorum for each read. */
     public void duration(final long newDurationNs)
     {
         durationNs = newDurationNs;
@@ -49,11 +49,13 @@ public final class ReadLease
         return durationNs;
     }
 
-    /** This member has won a ballot. The time is the last one that it knows: the promises may have come long after. */
+    /**
+     * Called when this member wins an election. {@code nowNs} may be stale, so the wait starts at the next later time.
+     */
     public void onElected(final long nowNs)
     {
-        // An earlier leader may have heard of an option that this member has no longer. Whoever confirmed its lease has
-        // also voted here, and has said since for how long it would hold back.
+        // An earlier leader's lease may be based on a duration that this member no longer has configured. A voter that
+        // confirmed that lease has also voted in this election, and has reported its own duration since.
         holdNs = durationNs;
         final long others = MemberSet.without(group.voters(), memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
@@ -68,7 +70,7 @@ public final class ReadLease
         heldFromNs = NOT_YET;
     }
 
-    /** Whether a leader before this one may still answer reads, so that nothing new may be decided. */
+    /** Whether an earlier leader may still be serving reads, so that nothing new may be decided. */
     public boolean checkHolding(final long nowNs)
     {
         if (holdNs > 0)
@@ -86,8 +88,8 @@ public final class ReadLease
     }
 
     /**
-     * A quorum has confirmed that this member led at a ballot. {@code askedNs} is a time before it began to ask: the
-     * answers say nothing of any later time.
+     * Starts a lease after a quorum has confirmed this leader. The lease runs from {@code askedNs}, a time before the
+     * round was sent, because the responses prove nothing about any later time.
      */
     void grant(final long ballot, final long askedNs)
     {
@@ -104,14 +106,14 @@ public final class ReadLease
     }
 
     /**
-     * Whether nobody but this leader of a ballot can have decided anything up to now. If not, a quorum has to be asked.
+     * Whether the lease is valid, so that no other leader can have decided anything. If not, a quorum must be asked.
      */
     public boolean covers(final long ballot, final long nowNs)
     {
         return nowNs < untilNs && ballot == grantedBallot && grantedEpoch == group.epoch();
     }
 
-    /** Whether it is time to ask again, so that the next reads need not wait. */
+    /** Whether it is time to renew the lease, so that later reads need not wait. */
     boolean isHalfOver(final long nowNs)
     {
         return nowNs - fromNs >= (untilNs - fromNs) / 2;

@@ -6,9 +6,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Lets a leader make sure, without writing anything, that no other one was elected before a read began: a phase-2
- * quorum answers a heartbeat that was sent after it, and has promised nobody else by then. One round serves all reads
- * that wait when it begins, and while a {@link ReadLease} lasts none is needed
+ * Lets a leader confirm, without writing to the log, that no other leader was elected before a read began, like Raft's
+ * ReadIndex. A phase-2 quorum must answer a heartbeat sent after the read began, without having promised a higher
+ * ballot. One round serves all reads that are waiting when it starts, and no round is needed during a {@link ReadLease}
  * ({@code docs/internals/protocol-reads.md} 12).
  */
 @Internal
@@ -19,11 +19,11 @@ public final class ReadRounds
     private final Links links;
     private final ReadLease lease;
     private final long retryNs;
-    /** Reads that begin now have the number after this one. */
+    /** A read that starts now waits for the round after this one. */
     private long current;
     private long wanted;
     private long confirmed;
-    /** The last number that peers were asked for, and when: at first, and at last. */
+    /** The last round that was sent to the peers, and when it was first and last sent. */
     private long asked;
     private long askedNs;
     private long sentNs;
@@ -41,8 +41,8 @@ public final class ReadRounds
     }
 
     /**
-     * Begins a read and returns the round that it waits for: the next one, because heartbeats of the present one may
-     * have left before.
+     * Starts a read and returns the round that it must wait for. That is the next round, because the current round's
+     * heartbeats may have been sent before the read began.
      */
     public long start()
     {
@@ -56,7 +56,7 @@ public final class ReadRounds
         return answered < asked || confirmed < wanted;
     }
 
-    /** The round that heartbeats of a leader have; 0 before the first one. */
+    /** The round that the leader's heartbeats carry; 0 before the first one. */
     public long current()
     {
         return asked;
@@ -72,7 +72,8 @@ public final class ReadRounds
         final boolean isCovered = lease.covers(ballot, nowNs);
         if (isCovered)
         {
-            // Those that began before the last call: this time was taken after they came.
+            // The lease confirms the reads that began before the previous call, because `nowNs` was read after they
+            // arrived.
             confirmed = current;
         }
         if (answered < asked)
@@ -81,7 +82,7 @@ public final class ReadRounds
             {
                 current = wanted;
             }
-            // Not the next one: where answers take longer than the interval, none would ever count.
+            // Resend the same round. With a new one, responses slower than the interval would never count.
             final boolean isLate = nowNs - sentNs >= retryNs;
             if (isLate)
             {
@@ -98,7 +99,7 @@ public final class ReadRounds
         askedNs = nowNs;
         sentNs = nowNs;
         count(ballot);
-        // Where this member is a quorum alone, nobody need hear of it: or each read would send heartbeats.
+        // If this member is a quorum on its own, send nothing. Otherwise every read would cause heartbeats.
         return answered < asked;
     }
 
@@ -114,8 +115,8 @@ public final class ReadRounds
     }
 
     /**
-     * The last round that a quorum has answered, or that needed no answer; 0 if there is none. It counts for a read
-     * only if this member still leads the ballot at which the read began.
+     * The last round that a quorum or a lease has confirmed, or 0. It is valid for a read only if this member still
+     * leads at the ballot at which the read began.
      */
     public long confirmed()
     {

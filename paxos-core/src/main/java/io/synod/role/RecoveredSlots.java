@@ -11,9 +11,9 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * For each slot of a campaign, the value that was accepted at the highest ballot, and the members that hold it: "the
+ * For each slot of a campaign, the value that was accepted at the highest ballot, and the members that have it: "the
  * highest-numbered proposal among the responses" of Lamport, "Paxos Made Simple" 2.2, phase 2a. The arrays grow only
- * when a candidate lacks more slots than they have room for.
+ * when a candidate lacks more slots than they can hold.
  */
 final class RecoveredSlots
 {
@@ -88,7 +88,7 @@ final class RecoveredSlots
         return i < ballots.length && ballots[i] != Ballot.NONE;
     }
 
-    /** The first slot up to a given one whose value replaces the membership; {@code NONE} if there is none. */
+    /** Returns the first slot up to {@code throughSlot} whose value is a membership entry, or {@code NONE}. */
     long firstMembership(final long throughSlot)
     {
         for (long slot = fromSlot; slot <= throughSlot && slot - fromSlot < memberships.length; slot++)
@@ -127,7 +127,10 @@ final class RecoveredSlots
         holders[i] = MemberSet.without(holders[i], memberId);
     }
 
-    /** Whether the entry is damaged somewhere, and either no member can send it or one has lost its header too. */
+    /**
+     * Whether some copy of the entry is damaged, and either no member has an intact copy or one has lost the header
+     * too.
+     */
     boolean isInDoubt(final long slot)
     {
         final int i = (int)(slot - fromSlot);

@@ -4,21 +4,21 @@ package io.synod.role;
 import io.synod.annotation.Internal;
 
 /**
- * The time that a leader writes into its entries: its wall clock, but never earlier than the last entry. Where the log
- * is ahead of the clock, time goes on at half its pace until the clock has caught up. If it stood still, no timer of a
- * state machine would be due until then, and that may be a year.
+ * The time that a leader writes into its entries: its wall clock, but never earlier than the last entry. If the log is
+ * ahead of the clock, time advances at half speed until the clock catches up. If it stopped instead, no state machine
+ * timer would fire until then, which could take a year.
  */
 @Internal
 public final class ReplicatedClock
 {
     private boolean isAhead;
-    /** Where time began to go at half its pace. */
+    /** The monotonic and the replicated time at which half speed began. */
     private long fromNowNs;
     private long fromTimeNs;
 
     /**
-     * The time in nanoseconds since 1970, from a wall clock that may step. It is never before {@code lastTimeNs}, that
-     * of the last decided entry. It may fall otherwise: no entry has that time yet.
+     * Returns the replicated time in nanoseconds since 1970, given a wall clock that may jump. The result is at least
+     * {@code lastTimeNs}, the time of the last decided entry. It may be below an earlier result that no entry has used.
      */
     public long timeNs(final long nowNs, final long wallNs, final long lastTimeNs)
     {

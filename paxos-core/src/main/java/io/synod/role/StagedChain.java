@@ -6,7 +6,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 
-/** Recovered slots of a new ballot, kept aside until the slot {@code fence} is here too. */
+/** The recovered slots of a new ballot. They are kept apart from the chain until the slot {@code fence} has arrived. */
 final class StagedChain
 {
     private final JournalRecords journal;
@@ -20,7 +20,7 @@ final class StagedChain
         this.journal = journal;
     }
 
-    /** Adds the slot of the last record. Begins anew if it does not continue what is staged. */
+    /** Stages the last record. Starts over if its slot does not continue the staged ones. */
     void add(final long newBallot, final long slot)
     {
         if (newBallot != ballot || slot != through + 1)
@@ -42,8 +42,8 @@ final class StagedChain
     }
 
     /**
-     * Drops all staged slots if one of them is damaged; the leader sends them again. Once adopted, the damaged one
-     * would replace a value that may be decided. Dropping is safe, because staged slots were never vouched for.
+     * Drops all staged slots if one is damaged; the leader will resend them. Once adopted, the damaged entry would
+     * replace a value that may be decided. Dropping is safe, because staged slots are never acknowledged.
      */
     void dropIfDamaged()
     {

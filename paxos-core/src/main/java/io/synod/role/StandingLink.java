@@ -4,14 +4,15 @@ package io.synod.role;
 import io.synod.protocol.Heartbeat;
 
 /**
- * The heartbeats of one replica to and from one peer. Each new content gets a serial, and each heartbeat echoes the
- * last serial that its sender has received. A content is sent until it is echoed; from then on pulses repeat it.
+ * The heartbeat state between one replica and one peer. Each change of content gets a new serial, and each heartbeat
+ * echoes the last serial that its sender received. A heartbeat is resent until its serial is echoed; from then on,
+ * pulses repeat it.
  */
 final class StandingLink
 {
     private final Heartbeat content = new Heartbeat();
     private long serial;
-    /** A heartbeat that echoes this serial or a later one was sent after the last doubt. */
+    /** A heartbeat that echoes this serial or a later one was sent after the last call to {@link #doubt}. */
     private long doubtedSerial;
     private long peersSerial;
     private boolean isEchoed;
@@ -33,7 +34,7 @@ final class StandingLink
     {
         if (heartbeat.serial() < peersSerial)
         {
-            // It was overtaken, and has replaced a newer one that the peer may not send again.
+            // This heartbeat was reordered, and has overwritten a newer one that the peer may never resend.
             doubt();
         }
         peersSerial = heartbeat.serial();
@@ -42,7 +43,9 @@ final class StandingLink
         isTrusted = heartbeat.echoedSerial() >= doubtedSerial && heartbeat.echoedSerial() <= serial;
     }
 
-    /** The peer's last heartbeat may be out of date. Pulses do not repeat it, and the peer is asked for another. */
+    /**
+     * Marks the peer's last heartbeat as possibly stale. Pulses stop repeating it, and the peer is asked for a new one.
+     */
     void doubt()
     {
         doubtedSerial = ++serial;
@@ -50,7 +53,7 @@ final class StandingLink
         isTrusted = false;
     }
 
-    /** Notes what this replica would send now. */
+    /** Sets the content that this replica would send now, with a new serial if it has changed. */
     void update(final Heartbeat heartbeat)
     {
         if (!content.hasSameContent(heartbeat))
@@ -72,7 +75,7 @@ final class StandingLink
         sentNs = nowNs;
     }
 
-    /** Whether the peer is known to hold the present content. */
+    /** Whether the peer is known to have the current content. */
     boolean isEchoed()
     {
         return isEchoed;

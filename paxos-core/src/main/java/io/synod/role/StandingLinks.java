@@ -7,9 +7,9 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 
 /**
- * Lets one replica of a named log leave out the heartbeats that its peers hold already, and count their nodes'
- * {@link Pulses} as repeats of theirs ({@code docs/internals/idle-logs.md}). Any thread may create it; then it belongs
- * to the replicas' thread.
+ * Lets a named log's replica omit heartbeats that its peers already have, and treat {@link Pulses} from their nodes as
+ * repeats of their last heartbeats ({@code docs/internals/idle-logs.md}). Any thread may create it; afterwards only the
+ * thread that runs the replicas may use it.
  */
 @Internal
 public final class StandingLinks
@@ -39,7 +39,7 @@ public final class StandingLinks
         }
     }
 
-    /** Whether the node runs so many campaigns that a lost leader must wait to be replaced. */
+    /** Whether the node is running so many campaigns that another one must wait. */
     public boolean isCampaignLimitReached()
     {
         return campaigns.isReached();
@@ -66,7 +66,7 @@ public final class StandingLinks
         to(from).onHeartbeat(heartbeat);
     }
 
-    /** A peer has revoked its heartbeats. The replica must do a step soon. */
+    /** Called when a peer has revoked its heartbeats. The replica must then run soon. */
     public void onRevoked(final int peer)
     {
         if (knows(peer))
@@ -75,7 +75,7 @@ public final class StandingLinks
         }
     }
 
-    /** Makes all peers ask for a new heartbeat, because this replica has stopped or may no longer send them any. */
+    /** Makes all peers request a new heartbeat, because this replica has stopped or may no longer send them any. */
     public void revoke()
     {
         if (known != MemberSet.EMPTY)
@@ -85,8 +85,9 @@ public final class StandingLinks
     }
 
     /**
-     * Passes the pulses since the last call to the replica's links, and returns the peers whose heartbeats they have
-     * repeated. A renewed peer has one leader timeout to answer, so that a doubt alone causes no election.
+     * Passes the pulses since the last call to the replica's links, and returns the peers whose heartbeats they
+     * repeated. A peer whose heartbeat is invalidated has one leader timeout to send another, so that invalidation
+     * alone causes no election.
      */
     public long repeat(final Links replicaLinks)
     {
@@ -121,13 +122,13 @@ public final class StandingLinks
         return trusted;
     }
 
-    /** Whether a peer stays heard without any message of this log. */
+    /** Whether pulses alone keep a peer alive, without any message for this log. */
     public boolean isStanding(final int peer)
     {
         return to(peer).isTrusted() && pulses.isLinked(peer);
     }
 
-    /** The peers that wait for an echo, and have had no heartbeat for an interval. */
+    /** The peers that are waiting for an echo, and have not been sent a heartbeat for an interval. */
     public long overdue(final long nowNs)
     {
         long overdue = MemberSet.EMPTY;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The parts of the protocol, each a small machine with its own state. None changes another one or knows the replica:
- * some get another one as an argument, to read it, and package {@code replica} carries results from one to the next.
- * (Two pairs belong together: a gate has its stream of promises, an elector its links.)
+ * The parts of the protocol, each a small state machine. None modifies another or knows the replica. Some read another
+ * part that is passed as an argument, and the package {@code replica} passes results from one to the next. The
+ * exceptions are two pairs: {@code DurabilityGate} has a {@code PromiseStream}, and {@code Elector} has {@code Links}.
  *
  * <pre>
  *   Acceptor        what was promised and accepted (the chain)     DurabilityGate  replies held until durable

@@ -12,7 +12,7 @@ public record Claimant(String name, boolean isAdministrator)
     /** A client of a cluster without credentials: it may change any subscription, and owns none. */
     public static final Claimant ANONYMOUS = new Claimant("", true);
 
-    /** The name of those who use the cluster's key file. No client can have it. */
+    /** The name of clients that use the cluster's own key file. It cannot be issued to a client. */
     public static final String CLUSTER = "(cluster)";
 
     public boolean isAnonymous()

@@ -8,16 +8,16 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Slot;
 
 /**
- * What the log up to a slot has led to: with it a member goes on behind that slot, without the entries before it. The
- * same on every member, but for the ballot.
+ * The state that the log up to a slot has produced. With it, a member can continue after that slot without the earlier
+ * entries. It is the same on every member, except for the ballot.
  *
- * @param slot         the last slot that it stands for; {@link Slot#NONE} for the empty log.
- * @param ballot       the greatest ballot at which the entries up to the slot were accepted.
- * @param nextSequence sequence of the first command behind the slot.
- * @param sessions     the open sessions and their last requests, as {@link SessionTable#load} takes them.
- * @param positions    of named subscriptions, as {@link SavedPositions#load} takes them.
- * @param membership   in force behind the slot, as in {@link io.synod.protocol.MembershipDescriptor}; empty for the
- *                     first one.
+ * @param slot         the last slot that it covers; {@link Slot#NONE} for the empty log.
+ * @param ballot       the highest ballot at which the entries up to the slot were accepted.
+ * @param nextSequence the sequence of the first command after the slot.
+ * @param sessions     the open sessions and their last requests, for {@link SessionTable#load}.
+ * @param positions    the positions of named subscriptions, for {@link SavedPositions#load}.
+ * @param membership   the {@link io.synod.protocol.MembershipDescriptor} that applies after the slot; empty for the
+ *                     initial membership.
  */
 public record LogState(
     long slot,

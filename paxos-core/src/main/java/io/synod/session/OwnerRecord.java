@@ -30,7 +30,6 @@ public final class OwnerRecord
     private static final int KEY_LENGTH = 16;
     private static final int OWNER_OFFSET = KEY_OFFSET + KEY_LENGTH;
 
-    /** The most characters of an owner. */
     public static final int MAX_OWNER_LENGTH = SubscriptionDescriptor.MAX_NAME_LENGTH - OWNER_OFFSET;
 
     private OwnerRecord()

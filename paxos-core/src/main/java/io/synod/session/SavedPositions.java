@@ -11,16 +11,16 @@ import io.synod.protocol.SubscriptionDescriptor;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Where each named subscription goes on: the sequence of the next command that it needs. A position only moves forward,
- * so whatever comes late or twice changes nothing; it is gone when its name is removed. A name may have an owner: see
+ * The position of each named subscription: the sequence of the next command that it needs. A position only moves
+ * forward, until its name is removed, so late or duplicate updates have no effect. A name may have an owner; see
  * {@link OwnerRecord}.
  */
 public final class SavedPositions
 {
-    /** The most names. An entry with one more changes nothing, on any member. */
+    /** An entry that would exceed this limit is ignored, on every member. */
     public static final int MAX_NAMES = 1024;
 
-    /** Returned by {@link #find} for a name that is not here. */
+    /** Returned by {@link #find} for an unknown name. */
     public static final int NOT_FOUND = -1;
 
     private static final int MAX_COPIED_LENGTH =
@@ -33,7 +33,7 @@ public final class SavedPositions
         private long nextSequence;
         private long timeNs;
         private String owner = "";
-        /** Null until it is needed, which it never is in a cluster without credentials. */
+        /** Computed lazily. A cluster without credentials never needs it. */
         private byte[] key;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
@@ -54,7 +54,7 @@ public final class SavedPositions
 
     private Saved[] all = {};
 
-    /** Takes the next decided entry of kind {@code SUBSCRIPTION}, which changes a position or an owner. */
+    /** Applies the next decided {@code SUBSCRIPTION} entry, which changes a position or an owner. */
     public void onEntry(final Entry entry)
     {
         take(entry.buffer(), entry.offset(), entry.timeNs());
@@ -115,7 +115,7 @@ public final class SavedPositions
         return all.length >= MAX_NAMES;
     }
 
-    /** The index of a name, which holds until the next entry, or {@link #NOT_FOUND}. */
+    /** Returns a name's index, which is valid until the next entry is applied, or {@link #NOT_FOUND}. */
     public int find(final DirectBuffer name, final int offset, final int length)
     {
         for (int i = 0; i < all.length; i++)
@@ -131,7 +131,7 @@ public final class SavedPositions
 
     private static boolean isEqual(final DirectBuffer known, final DirectBuffer name, final int offset)
     {
-        // Names that belong together often differ at their end.
+        // Compare backward, because related names often differ only at the end.
         int i = known.capacity() - 1;
         while (i >= 0 && known.getByte(i) == name.getByte(offset + i))
         {
@@ -140,7 +140,7 @@ public final class SavedPositions
         return i < 0;
     }
 
-    /** As {@link #find}, for the next name in ascending order. The first one comes after the empty name. */
+    /** Like {@link #find}, for the next name in ascending order. Pass the empty name to get the first. */
     public int findNext(final DirectBuffer after)
     {
         int found = NOT_FOUND;
@@ -155,7 +155,9 @@ public final class SavedPositions
         return found;
     }
 
-    /** Byte order. {@code DirectBuffer.compareTo} is not: it compares whole words, and is not even transitive. */
+    /**
+     * Compares in unsigned byte order. {@code DirectBuffer.compareTo} compares whole words, and is not even transitive.
+     */
     private static int compare(final DirectBuffer left, final DirectBuffer right)
     {
         for (int i = 0, common = Math.min(left.capacity(), right.capacity()); i < common; i++)
@@ -214,7 +216,7 @@ public final class SavedPositions
     }
 
     /**
-     * A copy for a snapshot and for {@link #load}: of each position its time (8 bytes) and then a
+     * Serializes the table for a snapshot and for {@link #load}. Each position is its time (8 bytes) followed by a
      * {@link SubscriptionDescriptor}. If the name has an owner, its {@link OwnerRecord} follows in the same form.
      */
     public DirectBuffer copy()
