@@ -12,6 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.DeadLetter;
+import io.synod.OrderedLog;
+import io.synod.failure.Reason;
 import io.synod.topics.format.RecordFormat;
 
 /** Stores a dead letter in a topic: the original record, with its origin and the cause in added headers. */
@@ -19,7 +21,14 @@ final class DeadLetterRecords
 {
     private static final String PREFIX = "dead-letter.";
     private static final int MAX_MESSAGE_LENGTH = 1000;
+    private static final int SHORT_MESSAGE_LENGTH = 100;
     private static final int MAX_TRACE_LENGTH = 4000;
+
+    /** The headers that a dead letter gains, from most to none. */
+    private enum Detail
+    {
+        ALL, NO_TRACE, ORIGIN, NONE
+    }
 
     private DeadLetterRecords()
     {
@@ -28,26 +37,55 @@ final class DeadLetterRecords
     static CompletableFuture<RecordId> send(final Topic topic, final DeadLetter letter)
     {
         final RecordFormat original = originalOf(letter);
+        final int partition = original.key() != null ?
+            topic.partitionOf(original.key()) : letter.partition().orElse(0) % topic.partitions();
+        return append(topic.partitionLog(partition), original, letter, Detail.ALL)
+            .thenApply(sequence -> new RecordId(partition, sequence));
+    }
+
+    /** Only the log's leader knows the size limit. A command that is too long is never stored, so a retry is safe. */
+    private static CompletableFuture<Long> append(
+        final OrderedLog log, final RecordFormat original, final DeadLetter letter, final Detail detail)
+    {
         // A record that fails again after it was sent back describes only its last failure, and does not keep growing.
         final List<RecordFormat.Field> headers = new ArrayList<>(original.headers());
         headers.removeIf(header -> header.name().startsWith(PREFIX));
+        if (detail != Detail.NONE)
+        {
+            describe(letter, detail, headers);
+        }
+        final byte[] command =
+            new RecordFormat(original.key(), headers, original.timestampMs(), original.value()).encode();
+        return log.appendAsync(command).exceptionallyCompose(thrown ->
+            detail == Detail.NONE || Futures.reasonOf(thrown) != Reason.TOO_LONG ?
+            CompletableFuture.failedFuture(thrown) : append(log, original, letter, lessThan(detail)));
+    }
+
+    private static Detail lessThan(final Detail detail)
+    {
+        return detail == Detail.ALL ? Detail.NO_TRACE : detail == Detail.NO_TRACE ? Detail.ORIGIN : Detail.NONE;
+    }
+
+    private static void describe(final DeadLetter letter, final Detail detail, final List<RecordFormat.Field> headers)
+    {
         add(headers, "source", letter.source());
         letter.partition().ifPresent(partition -> add(headers, "partition", partition));
         add(headers, "sequence", letter.sequence());
+        if (detail == Detail.ORIGIN)
+        {
+            return;
+        }
         add(headers, "time", letter.time());
         letter.group().ifPresent(group -> add(headers, "group", group));
         add(headers, "attempts", letter.attempts());
         add(headers, "reason", letter.isUndecodable() ? "undecodable" : "handler");
         add(headers, "exception", letter.cause().getClass().getName());
-        add(headers, "message", startOf(letter.cause().getMessage(), MAX_MESSAGE_LENGTH));
-        add(headers, "stack-trace", startOf(traceOf(letter.cause()), MAX_TRACE_LENGTH));
-
-        final int partition = original.key() != null ?
-            topic.partitionOf(original.key()) : letter.partition().orElse(0) % topic.partitions();
-        final byte[] command =
-            new RecordFormat(original.key(), headers, original.timestampMs(), original.value()).encode();
-        return topic.partitionLog(partition).appendAsync(command)
-            .thenApply(sequence -> new RecordId(partition, sequence));
+        add(headers, "message",
+            startOf(letter.cause().getMessage(), detail == Detail.ALL ? MAX_MESSAGE_LENGTH : SHORT_MESSAGE_LENGTH));
+        if (detail == Detail.ALL)
+        {
+            add(headers, "stack-trace", startOf(traceOf(letter.cause()), MAX_TRACE_LENGTH));
+        }
     }
 
     /** A command that is not a record becomes the value. */
