@@ -30,6 +30,9 @@ final class PartitionFeed implements CommandHandler
 {
     /** No log gets this long, so a seek to such a sequence is meant to pause the partition. */
     private static final long PAUSE = 1L << 56;
+    /** A fetch ends when it has this many bytes, which it checks after each step of so many commands. */
+    private static final long MAX_FETCH_BYTES = 4 << 20;
+    private static final int FETCH_STEP = 16;
 
     @SuppressWarnings("ArrayRecordComponent")
     record Command(long sequence, long timeNs, byte[] bytes)
@@ -45,6 +48,7 @@ final class PartitionFeed implements CommandHandler
     private Subscription subscription;
     /** Null unless the consumer looks for the end of the partition, because retention has overtaken it. */
     private CompletableFuture<Long> end;
+    private long fetchedBytes;
 
     PartitionFeed(
         final Topic topic, final Assignment assignment, final Optional<Start> whenOvertaken,
@@ -86,7 +90,7 @@ final class PartitionFeed implements CommandHandler
             {
                 skipToEnd();
             }
-            else if (subscription.poll(limit) == 0 && subscription.isClosed())
+            else if (read(limit) == 0 && subscription.isClosed())
             {
                 throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
             }
@@ -101,6 +105,20 @@ final class PartitionFeed implements CommandHandler
         }
     }
 
+    /** An embedded member has the whole partition at hand, and would fill the heap with a backlog of large records. */
+    private int read(final int limit)
+    {
+        fetchedBytes = 0;
+        int total = 0;
+        int count = FETCH_STEP;
+        while (count == FETCH_STEP && total < limit && fetchedBytes < MAX_FETCH_BYTES)
+        {
+            count = subscription.poll(Math.min(FETCH_STEP, limit - total));
+            total += count;
+        }
+        return total;
+    }
+
     @Override
     public void onCommand(
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
@@ -108,6 +126,7 @@ final class PartitionFeed implements CommandHandler
     {
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
+        fetchedBytes += length;
         commands.add(new Command(sequence, timeNs, bytes));
     }
 
