@@ -87,6 +87,8 @@ tests:
       - {series: 'synod_named_problems{job="sick", instance="a", kind="stopped"}', values: '2x45'}
       - {series: 'synod_named_problems{job="sick", instance="a", kind="missing"}', values: '9x45'}
       - {series: 'synod_named_problems{job="sick", instance="b", kind="behind"}', values: '1x45'}
+      - {series: 'synod_named_stopped_partitions{job="sick", instance="a"}', values: '2x45'}
+      - {series: 'synod_named_stopped_partitions{job="fine", instance="a"}', values: '0x39 1 0x5'}
       - {series: 'synod_zone_risk_logs{job="sick", instance="a", cause="layout"}', values: '1002x45'}
       - {series: 'synod_zone_risk_logs{job="sick", instance="b", cause="layout"}', values: '1002x45'}
       - {series: 'synod_free_bytes{job="sick", instance="a"}', values: '3600000000x45'}
@@ -107,6 +109,7 @@ tests:
           - {labels: '{alertname="SynodReplicasFailed", job="sick"}', value: 1}
           - {labels: '{alertname="SynodReplicasMissing", job="sick"}', value: 1}
           - {labels: '{alertname="SynodReplicasBehind", job="sick"}', value: 1}
+          - {labels: '{alertname="SynodConsumersStopped", job="sick"}', value: 1}
           - {labels: '{alertname="SynodZoneRisk", job="sick"}', value: 1}
           - {labels: '{alertname="SynodLogsFillDisk", job="sick"}', value: 1}
           - {labels: '{alertname="SynodManyLogElections", job="sick"}', value: 1}

@@ -128,6 +128,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is behind in {{ $value }} named logs"
           todo: "check its disk, its CPU and its network links; 'synod log describe NAME' compares the replicas"
+      - alert: SynodConsumersStopped
+        expr: sum by (job) (synod_named_stopped_partitions) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "consumer groups of {{ $labels.job }} have stopped at a record in {{ $value }} partitions"
+          todo: "'synod group list' names the groups, and 'synod group show TOPIC GROUP' the records and the causes"
       # If you accept a cause, exclude it, as in synod_zone_risk_logs{cause!="few_replicas"}.
       - alert: SynodZoneRisk
         expr: max by (job, cause) (synod_zone_risk_logs) > 0

@@ -62,6 +62,17 @@ public interface MachineContext
     }
 
     /**
+     * Shows that failures have stopped a reader, wherever {@link #reportLag} shows its lag.
+     *
+     * @param reader     a short description, such as {@code group billing}.
+     * @param partitions the number of partitions or logs in which the reader has stopped; 0 if there is none.
+     */
+    default void reportStoppedPartitions(final String reader, final int partitions)
+    {
+        // Only a node shows them.
+    }
+
+    /**
      * Registers an action for when this replica closes: the log was dropped or moved, the replica failed, or the node
      * is closing.
      *

@@ -96,17 +96,12 @@ public final class NamedLogsView
             List.of("member", "replicas", "leaders", "commands", "subscribers", "files"), rows, totals());
     }
 
-    /** The logs that need attention, the largest, and the readers with the greatest lag. No table is empty. */
+    /** The logs that need attention, the largest, and the readers that have stopped or lag most. No table is empty. */
     public List<StateTable> details()
     {
         final List<List<String>> troubles = troubles().stream().limit(LISTED).map(trouble -> List.of(
             trouble.note.log(), Wording.of(trouble.note.kind()).brief, MemberSet.toString(trouble.members),
             trouble.note.text())).toList();
-        final List<List<String>> lags = byMember.values().stream().flatMap(status -> status.notes().stream())
-            .filter(note -> note.kind().isLag())
-            .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).limit(LISTED)
-            .map(note -> List.of(note.log(), note.text(),
-                note.kind() == LogNote.Kind.LAG ? StatusWords.number(note.value()) : "unknown")).toList();
         final List<List<String>> largest = sizes.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed()).limit(LARGEST)
             .map(size -> List.of(size.getKey(), StatusWords.bytes(size.getValue()))).toList();
@@ -115,8 +110,20 @@ public final class NamedLogsView
             new StateTable("Logs that need attention", List.of("log", "problem", "seen by", "cause"), troubles,
                 more > 0 ? "and " + StatusWords.number(more) + " more" : ""),
             new StateTable("Largest on one member", List.of("name", "files"), largest, ""),
-            new StateTable("Greatest lags", List.of("log", "reader", "lag"), lags, ""))
+            new StateTable("Stopped consumers", List.of("log", "reader", "partitions"),
+                readers(LogNote.Kind.READER_STOPPED), ""),
+            new StateTable("Greatest lags", List.of("log", "reader", "lag"),
+                readers(LogNote.Kind.UNKNOWN_LAG, LogNote.Kind.LAG), ""))
             .filter(table -> !table.rows().isEmpty()).toList();
+    }
+
+    private List<List<String>> readers(final LogNote.Kind... kinds)
+    {
+        return byMember.values().stream().flatMap(status -> status.notes().stream())
+            .filter(note -> List.of(kinds).contains(note.kind()))
+            .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).limit(LISTED)
+            .map(note -> List.of(note.log(), note.text(),
+                note.kind() == LogNote.Kind.UNKNOWN_LAG ? "unknown" : StatusWords.number(note.value()))).toList();
     }
 
     private List<Trouble> troubles()
@@ -198,7 +205,8 @@ public final class NamedLogsView
                         "work, depending on the call; the state machines of other logs keep working",
                     "if the call is only slow, the log resumes automatically; otherwise drop the log, or fix its " +
                         "state machine, and restart the members; 'synod status --dir DIR' has the stack trace");
-                case ALARM, UNKNOWN_LAG, LAG -> new Wording("alarm", "the log rejects or delays some commands",
+                case ALARM, READER_STOPPED, UNKNOWN_LAG, LAG -> new Wording("alarm",
+                    "the log rejects or delays some commands",
                     "remove the cause; the log resumes automatically. To free disk space, lower the retention of the " +
                         "largest topics with 'synod topic alter', or of logs with 'synod log alter'");
             };

@@ -17,6 +17,7 @@ import io.synod.transport.client.ZoneRisk;
 
 import static io.synod.http.MetricVisitor.Kind.COUNTER;
 import static io.synod.http.MetricVisitor.Kind.GAUGE;
+import static io.synod.transport.client.LogNote.Kind.READER_STOPPED;
 
 /** The metrics of the named logs: a few totals in {@code /metrics}, and each replica in {@code /metrics/logs}. */
 final class NamedLogNumbers
@@ -45,6 +46,8 @@ final class NamedLogNumbers
             maxLag(status), out);
         gauge("synod_named_unknown_lags", "Consumer groups whose offsets this member leads, and whose lag is unknown.",
             unknownLags(status), out);
+        gauge("synod_named_stopped_partitions", "Partitions in which a consumer group whose offsets this member " +
+            "leads has stopped at a record.", stops(status).mapToLong(LogNote::value).sum(), out);
         out.begin(COUNTER, "synod_named_commands_total", "Commands for named logs received from clients.");
         out.add(Map.of(), status.commands());
         gauge("synod_named_detached_threads", "Threads that a slow or stuck state machine of a named log occupies.",
@@ -80,7 +83,12 @@ final class NamedLogNumbers
 
     private static Stream<LogNote> lags(final NamedLogsStatus status)
     {
-        return status.notes().stream().filter(note -> note.kind().isLag());
+        return status.notes().stream().filter(note -> note.kind().isLag() && note.kind() != READER_STOPPED);
+    }
+
+    private static Stream<LogNote> stops(final NamedLogsStatus status)
+    {
+        return status.notes().stream().filter(note -> note.kind() == READER_STOPPED);
     }
 
     private static long unknownLags(final NamedLogsStatus status)
@@ -124,5 +132,7 @@ final class NamedLogNumbers
         out.begin(GAUGE, "synod_named_log_lag", "Records that a reader, such as a consumer group, has yet to process.");
         lags(status).forEach(note -> out.add(Map.of("log", note.log(), "reader", note.text()),
             valueOf(note.value(), note.kind() == LogNote.Kind.LAG)));
+        out.begin(GAUGE, "synod_named_log_stopped_partitions", "Partitions in which a reader has stopped at a record.");
+        stops(status).forEach(note -> out.add(Map.of("log", note.log(), "reader", note.text()), note.value()));
     }
 }

@@ -68,6 +68,7 @@ public final class HostedLog
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<String, Long> lags = new ConcurrentHashMap<>();
+    private final Map<String, Integer> stoppedPartitions = new ConcurrentHashMap<>();
     private long recentErrors;
     private long recentErrorsNs;
     private volatile LogPlan plan;
@@ -384,6 +385,12 @@ public final class HostedLog
     public Map<String, Long> lags()
     {
         return lags;
+    }
+
+    /** Like {@link #lags}, for the number of partitions in which a reader has stopped. */
+    public Map<String, Integer> stoppedPartitions()
+    {
+        return stoppedPartitions;
     }
 
     /** The fault that has stopped the replica; null if there is none. */

@@ -129,13 +129,15 @@ public final class LogSurvey implements Runnable
             .map(lag -> new LogNote(
                 lag.getValue() == HostedLog.UNKNOWN_LAG ? LogNote.Kind.UNKNOWN_LAG : LogNote.Kind.LAG,
                 log.plan().name(), lag.getKey(), Math.max(0, lag.getValue()))));
+        final Stream<LogNote> stops = led.stream().flatMap(log -> log.stoppedPartitions().entrySet().stream()
+            .map(stop -> new LogNote(LogNote.Kind.READER_STOPPED, log.plan().name(), stop.getKey(), stop.getValue())));
         host.nodes().placement(new PlacementStatus(view.zones, view.risks, sizes(open),
             open.stream().mapToLong(log -> Math.max(0, log.metrics().get(Metric.DISK_GROWTH))).sum()));
         host.nodes().namedLogs(new NamedLogsStatus(view.logs.size(),
             (int)view.logs.stream().filter(log -> !log.isSettled).count(), open.size(), led.size(), troubles.size(),
             (int)sum(open, Metric.SUBSCRIPTIONS), commands.get(),
             sum(open, Metric.JOURNAL_BYTES) + sum(open, Metric.SNAPSHOT_BYTES),
-            Stream.concat(troubles.stream(), lags)
+            Stream.concat(troubles.stream(), Stream.concat(stops, lags))
                 .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).toList()));
     }
 

@@ -197,6 +197,12 @@ final class NamedMachines
         }
 
         @Override
+        public void reportStoppedPartitions(final String reader, final int partitions)
+        {
+            log.stoppedPartitions().compute(reader, (key, old) -> partitions > 0 ? partitions : null);
+        }
+
+        @Override
         public void onClose(final Runnable action)
         {
             log.onClose(Objects.requireNonNull(action, "action must not be null"));

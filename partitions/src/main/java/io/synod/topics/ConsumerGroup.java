@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 
 import io.synod.Consistency;
 import io.synod.FromPosition;
+import io.synod.ListenerStatus;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
@@ -56,6 +57,18 @@ public final class ConsumerGroup
     public Optional<GroupStatus> status() throws InterruptedException
     {
         return topic.groupsWithPrefix(keys.group() + "/").stream().findFirst();
+    }
+
+    /**
+     * Returns the records that the group's consumers are retrying or have stopped at, in the order of their partitions.
+     * Consumers report them within a second. A failure outlasts its listener, until another consumer gets the
+     * partition or the group is reset.
+     *
+     * @throws InterruptedException if this thread is interrupted.
+     */
+    public List<ListenerStatus.Failure> failures() throws InterruptedException
+    {
+        return read("read").errors(keys).values().stream().flatMap(errors -> errors.failure().stream()).toList();
     }
 
     /**
@@ -116,7 +129,7 @@ public final class ConsumerGroup
     {
         final List<Integer> moved = new ArrayList<>();
         final int partitions = topic.allPartitions().length;
-        for (final StoredGroups.Entry entry : storedOffsets("reset"))
+        for (final StoredGroups.Entry entry : read("reset").offsets())
         {
             // An unfinished growth leaves offsets for partitions that are not in use yet.
             final Optional<Start> unread = entry.partition() < partitions ? unreadFrom(entry) : Optional.empty();
@@ -129,12 +142,12 @@ public final class ConsumerGroup
         return List.copyOf(moved);
     }
 
-    private List<StoredGroups.Entry> storedOffsets(final String verb) throws InterruptedException
+    private StoredGroups read(final String verb) throws InterruptedException
     {
         try (Store store = Store.on(topic.groupsLog()))
         {
             return topic.await(() -> StoredGroups.read(store, keys.group() + "/", Consistency.LINEARIZABLE),
-                verb + " " + this).offsets();
+                verb + " " + this);
         }
     }
 
@@ -208,7 +221,7 @@ public final class ConsumerGroup
     void createIfAbsent(final Start start) throws InterruptedException
     {
         final Set<Integer> stored =
-            storedOffsets("join").stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());
+            read("join").offsets().stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());
         final int initial = topic.initialPartitions();
         final int[] missing = stored.isEmpty() ?
             topic.allPartitions() : IntStream.range(0, initial).filter(each -> !stored.contains(each)).toArray();

@@ -150,6 +150,51 @@ class TopicListenerTest
     }
 
     @Test
+    void aRecordNearTheSizeLimitGetsOnlyTheHeadersThatFit() throws Exception
+    {
+        final Topic topic = create("large", 1);
+        final Topic failed = create("large-failed", 1);
+        final int most = (1 << 20) - topic.producer(Codec.utf8()).encode("k", "", Map.of()).command().length;
+        final List<String> values = IntStream.of(6000, 600, 150, 0).mapToObj(free -> "x".repeat(most - free)).toList();
+        send(topic, 0, values.toArray(String[]::new));
+        try (TopicListener listener = topic.listen(GROUP.withErrorPolicy(ErrorPolicy.deadLetter(failed)), Codec.utf8(),
+            record -> Integer.parseInt("not a number")))
+        {
+            await(() -> listener.status().deadLetters() == values.size() || !listener.status().isHealthy());
+        }
+
+        final List<TopicRecord<String>> letters = new ArrayList<>();
+        assertEquals(values.size() + 1, failed.partitionLog(0).endSequence().get());
+        try (TopicConsumer consumer = failed.consumer(ConsumerOptions.noGroup(), Codec.utf8(), letters::add))
+        {
+            await(() -> consumer.poll(10, MOMENT) == 0 && letters.size() == values.size());
+        }
+        assertEquals(List.of(10, 9, 3, 0), letters.stream().map(letter -> letter.headers().size()).toList());
+        assertEquals(List.of("large", "0", "3"), headers(letters.get(2), "source", "partition", "sequence"));
+        assertTrue(values.equals(letters.stream().map(TopicRecord::value).toList()));
+    }
+
+    @Test
+    void aBacklogOfLargeRecordsIsNotReadAtOnce() throws Exception
+    {
+        final Topic topic = create("backlog", 1);
+        send(topic, 0, Stream.generate(() -> "x".repeat(300_000)).limit(20).toArray(String[]::new));
+        final List<Integer> sizes = new CopyOnWriteArrayList<>();
+        final Topic embedded = Topics.on(cluster.node(memberOf("backlog/0")).logs()).open("backlog").get();
+        try (TopicListener listener =
+            embedded.listenInBatches(ConsumerOptions.noGroup(), Codec.bytes(), batch -> sizes.add(batch.size())))
+        {
+            await(() -> sizes.stream().mapToInt(size -> size).sum() == 20 && listener.status().isHealthy());
+        }
+        assertTrue(sizes.size() > 1, sizes::toString);
+    }
+
+    private static int memberOf(final String log) throws Exception
+    {
+        return client.logs().find(log).get().orElseThrow().replicas().iterator().next();
+    }
+
+    @Test
     void theListenerOfALogSendsDeadLettersToATopic() throws Exception
     {
         final Topic failed = create("main-failed", 1);
@@ -192,6 +237,7 @@ class TopicListenerTest
         assertEquals(State.FAILED, listener.status().state());
         assertEquals(List.of(new ListenerStatus.Failure(1, 2, 1, true, failure.toString())),
             listener.status().failures());
+        assertEquals(listener.status().failures(), topic.group("g").failures());
         assertEquals(List.of(), topic.group("g").status().orElseThrow().consumers());
         assertEquals(2, statusOf(topic, 1).offset());
     }
@@ -205,6 +251,7 @@ class TopicListenerTest
         {
             await(() -> listener.status().state() == State.PARTITION_STOPPED);
             assertFalse(listener.status().isHealthy());
+            await(() -> topic.group("g").failures().equals(listener.status().failures()));
             send(topic, 0, "other");
             await(() -> handled.size() == 2);
 
@@ -213,7 +260,7 @@ class TopicListenerTest
 
             await(() -> handled.size() == 4);
             assertEquals(List.of("a", "other", "bad", "c"), List.copyOf(handled));
-            await(() -> listener.status().state() == State.RUNNING);
+            await(() -> listener.status().state() == State.RUNNING && topic.group("g").failures().isEmpty());
         }
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Codec;
+import io.synod.ErrorPolicy;
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -157,6 +158,38 @@ final class LeastRightsTest
                 return null;
             }));
         }
+    }
+
+    @Test
+    void deadLettersNeedOnlyTheRightToProduceThem() throws Exception
+    {
+        final Topics topics = Topics.on(administrator.logs());
+        await(await(topics.create("parcels", 1)).producer(Codec.utf8()).send("k", "heavy"));
+        await(topics.create("parcels-failed", 1));
+        issue("looker", "consume=parcels:g", "consume=parcels-failed");
+        issue("sorter", "consume=parcels:g", "produce=parcels-failed");
+
+        try (SynodClient client = connect("looker"); TopicListener listener = listenToParcels(client))
+        {
+            assertRefused("--grant produce=parcels-failed", () -> await(listener.completion()));
+        }
+        as("looker", 0, "group show parcels g", "lag: 1", "0 stopped 1 1 ", "cannot send the dead letter");
+
+        try (SynodClient client = connect("sorter"); TopicListener listener = listenToParcels(client))
+        {
+            Processes.await("the dead letter is sent", () -> listener.status().deadLetters() == 1);
+        }
+        assertFalse(as("sorter", 0, "group show parcels g", "lag: 0", "overtaken\n0 0 1 0").contains("stopped"));
+        as("looker", 0, "topic consume parcels-failed --limit 1", "heavy");
+        as("sorter", 2, "topic consume parcels-failed --limit 1", "--grant consume=parcels-failed");
+    }
+
+    private static TopicListener listenToParcels(final SynodClient client) throws Exception
+    {
+        final Topics topics = Topics.on(client.logs());
+        final ErrorPolicy policy = ErrorPolicy.deadLetter(await(topics.open("parcels-failed")));
+        return await(topics.open("parcels")).listen(ConsumerOptions.group("g").withErrorPolicy(policy), Codec.utf8(),
+            record -> Integer.parseInt(record.value()));
     }
 
     /** The leases outlast the test's patience, so each consumer must be able to end its own. */

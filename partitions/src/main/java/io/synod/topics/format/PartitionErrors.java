@@ -38,6 +38,12 @@ public record PartitionErrors(long skipped, long deadLetters, long overtaken, Op
             skipped + moreSkipped, deadLetters + moreDeadLetters, overtaken + moreOvertaken, Optional.empty());
     }
 
+    /** Whether a consumer has stopped at a record, and no consumer has tried it since. */
+    public boolean isStopped()
+    {
+        return failure.filter(ListenerStatus.Failure::isStopped).isPresent();
+    }
+
     public byte[] encode()
     {
         return (skipped + " " + deadLetters + " " + overtaken + failure.map(each ->

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics.format;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -90,12 +93,33 @@ public final class StoredGroups
     }
 
     /** The errors of a group in a partition. Release 0.1.0 moves an offset without withdrawing a failure. */
-    public PartitionErrors errors(final Entry entry)
+    private PartitionErrors errorsOf(final Entry entry)
     {
         final KeyValue key = stored.get(entry.keys.errors(entry.partition));
         final PartitionErrors errors =
             key == null ? PartitionErrors.NONE : PartitionErrors.decode(entry.partition, key.value());
         return errors.with(errors.failure().filter(failure -> failure.sequence() >= entry.offset.sequence()));
+    }
+
+    /** The errors of a group, by partition. Partitions without any are left out. */
+    public SortedMap<Integer, PartitionErrors> errors(final GroupKeys keys)
+    {
+        return errors().getOrDefault(keys, Collections.emptySortedMap());
+    }
+
+    /** The same for each group that has errors. */
+    public Map<GroupKeys, SortedMap<Integer, PartitionErrors>> errors()
+    {
+        final Map<GroupKeys, SortedMap<Integer, PartitionErrors>> found = new HashMap<>();
+        for (final Entry entry : offsets())
+        {
+            final PartitionErrors errors = errorsOf(entry);
+            if (!errors.equals(PartitionErrors.NONE))
+            {
+                found.computeIfAbsent(entry.keys, keys -> new TreeMap<>()).put(entry.partition, errors);
+            }
+        }
+        return found;
     }
 
     /** The name of the consumer that has a partition; empty if none has it. */

@@ -25,10 +25,11 @@ import io.synod.OrderedLog;
 import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.PartitionErrors;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
-/** While its replica leads, compares the offsets of a topic's groups with the ends of the partitions. */
+/** While its replica leads, reports the lag of a topic's groups, and the partitions in which they have stopped. */
 final class LagReporter
 {
     private static final long INTERVAL_MS = 3000;
@@ -39,6 +40,7 @@ final class LagReporter
 
     // These belong to the executor.
     private Set<String> reported = Set.of();
+    private Set<String> reportedStopped = Set.of();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
     private CompletableFuture<?> lookup = CompletableFuture.completedFuture(null);
     /** The number of partitions; 0 until the catalog has responded. */
@@ -64,13 +66,14 @@ final class LagReporter
         if (!context.isLeader())
         {
             report(Map.of());
+            reportStopped(Map.of());
         }
         else if (round.isDone())
         {
             final CompletableFuture<Map<String, OptionalLong>> found = CompletableFuture.completedFuture(topic.groups())
                 .thenCompose(context.logs()::logAsync)
-                .thenComposeAsync(this::readOffsets, context.executor())
-                .thenComposeAsync(offsets -> findLags(forAllPartitions(offsets)), context.executor());
+                .thenComposeAsync(this::readGroups, context.executor())
+                .thenComposeAsync(this::onGroups, context.executor());
             // On the context's executor, so that it follows the time of a simulation.
             final Future<?> unused = context.executor().schedule(
                 () -> found.cancel(false), INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -79,10 +82,29 @@ final class LagReporter
     }
 
     /** A local read, so that an idle log stays idle. The store has no watches or leases, so it needs no closing. */
-    private CompletableFuture<List<StoredGroups.Entry>> readOffsets(final OrderedLog log)
+    private CompletableFuture<StoredGroups> readGroups(final OrderedLog log)
     {
-        return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL)
-            .thenApply(StoredGroups::offsets);
+        return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL);
+    }
+
+    private CompletableFuture<Map<String, OptionalLong>> onGroups(final StoredGroups stored)
+    {
+        reportStopped(stored.errors().entrySet().stream().collect(Collectors.toMap(group -> readerOf(group.getKey()),
+            group -> (int)group.getValue().values().stream().filter(PartitionErrors::isStopped).count())));
+        return findLags(forAllPartitions(stored.offsets()));
+    }
+
+    private static String readerOf(final GroupKeys keys)
+    {
+        return "group " + keys.group();
+    }
+
+    private void reportStopped(final Map<String, Integer> counts)
+    {
+        reportedStopped.stream().filter(reader -> !counts.containsKey(reader))
+            .forEach(reader -> context.reportStoppedPartitions(reader, 0));
+        counts.forEach(context::reportStoppedPartitions);
+        reportedStopped = counts.keySet();
     }
 
     /**
@@ -116,7 +138,7 @@ final class LagReporter
         offsets.forEach(entry -> ends.computeIfAbsent(
             entry.partition(), partition -> PartitionEnd.find(context.logs(), topic.partition(partition), TIMEOUT)));
         return CompletableFuture.allOf(ends.values().toArray(CompletableFuture[]::new)).thenApply(found ->
-            offsets.stream().collect(Collectors.toMap(entry -> "group " + entry.keys().group(),
+            offsets.stream().collect(Collectors.toMap(entry -> readerOf(entry.keys()),
             entry -> ends.get(entry.partition()).join().map(end -> end.lagOf(entry.offset()))
             .orElse(OptionalLong.empty()), LagReporter::sum)));
     }

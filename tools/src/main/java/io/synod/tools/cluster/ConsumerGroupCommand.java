@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -101,7 +102,8 @@ public final class ConsumerGroupCommand extends CommandGroup
         }
     }
 
-    @Command(name = "list", description = "Lists consumer groups, with their consumers and their lag in records.")
+    @Command(name = "list", description = "Lists consumer groups, with their consumers, their lag in records, and " +
+        "the number of partitions in which they have stopped at a record.")
     static final class ListAll extends LagTool
     {
         @Parameters(paramLabel = "TOPIC", arity = "0..1", description = "Default: all topics.")
@@ -110,6 +112,8 @@ public final class ConsumerGroupCommand extends CommandGroup
         @Option(names = "--json", description = "Prints a JSON object for each group.")
         private boolean isJsonWanted;
 
+        private final Map<String, GroupErrors> errors = new ConcurrentHashMap<>();
+
         @Override
         int run(final Topics topics) throws InterruptedException
         {
@@ -117,8 +121,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                 await(topics.list()).stream().map(TopicInfo::name), await(topics.gaps()).stream().map(TopicGap::topic))
                 .distinct().sorted().toList();
             final List<CompletableFuture<List<GroupStatus>>> reads = names.stream()
-                .map(topic -> topics.groups(topic, partitionTimeout()).orTimeout(timeoutNs(), TimeUnit.NANOSECONDS))
-                .toList();
+                .map(topic -> read(topics, topic).orTimeout(timeoutNs(), TimeUnit.NANOSECONDS)).toList();
             final List<GroupStatus> groups = new ArrayList<>();
             int exitCode = Exit.OK;
             for (int index = 0; index < names.size(); index++)
@@ -141,6 +144,18 @@ public final class ConsumerGroupCommand extends CommandGroup
             return Math.max(exitCode, explainUnknown(topics, groups));
         }
 
+        private CompletableFuture<List<GroupStatus>> read(final Topics topics, final String topic)
+        {
+            return topics.groups(topic, partitionTimeout()).thenCompose(groups -> groups.isEmpty() ?
+                CompletableFuture.completedFuture(groups) : GroupErrors.read(logs(), topic, "")
+                .thenAccept(found -> errors.put(topic, found)).thenApply(done -> groups));
+        }
+
+        private long stopped(final GroupStatus group)
+        {
+            return errors.get(group.topic()).stoppedPartitions(group);
+        }
+
         private void print(final List<GroupStatus> groups, final boolean isComplete)
         {
             if (isJsonWanted)
@@ -152,6 +167,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                     json.writeStringField("group", group.group());
                     json.writeNumberField("consumers", group.consumers().size());
                     write("lag", group.lag(), json);
+                    json.writeNumberField("stopped", stopped(group));
                 }));
             }
             else if (groups.isEmpty())
@@ -160,9 +176,9 @@ public final class ConsumerGroupCommand extends CommandGroup
             }
             else
             {
-                printTable(Stream.concat(Stream.of(List.of("topic", "group", "consumers", "lag")),
-                    groups.stream().map(group ->
-                    List.of(group.topic(), group.group(), group.consumers().size() + "", text(group.lag())))).toList());
+                printTable(Stream.concat(Stream.of(List.of("topic", "group", "consumers", "lag", "stopped")),
+                    groups.stream().map(group -> List.of(group.topic(), group.group(), group.consumers().size() + "",
+                    text(group.lag()), stopped(group) + ""))).toList());
             }
         }
     }
@@ -205,7 +221,8 @@ public final class ConsumerGroupCommand extends CommandGroup
     }
 
     @Command(name = "show", description = "Shows each partition's consumer, the committed sequence of the next " +
-        "record, the sequence of the newest record, and the lag.")
+        "record, the sequence of the newest record, and the lag. Then counts the records that were skipped or sent " +
+        "as dead letters, and lists those that a consumer is retrying or has stopped at.")
     static final class Show extends OneGroup
     {
         @Option(names = "--json", description = "Prints a JSON object for each partition.")
@@ -215,9 +232,15 @@ public final class ConsumerGroupCommand extends CommandGroup
         int run(final Topics topics) throws InterruptedException
         {
             final GroupStatus status = statusOf(topics);
+            final GroupErrors errors = await(GroupErrors.read(logs(), status.topic(), status.group() + "/"));
             if (!isJsonWanted)
             {
                 print(status);
+                for (final List<List<String>> table : errors.tables(status))
+                {
+                    out().println();
+                    printTable(table);
+                }
                 return explainUnknown(topics, List.of(status));
             }
             final JsonLines lines = new JsonLines(out());
@@ -228,6 +251,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                 write("next", each.offset(), json);
                 write("newest", each.lastSequence(), json);
                 write("lag", each.lag(), json);
+                errors.write(status, each.partition(), json);
             }));
             return explainUnknown(topics, List.of(status));
         }

@@ -6,7 +6,8 @@ package io.synod.transport.client;
  *
  * @param log   the log's name.
  * @param text  what the member has observed; for a lag, who is reading.
- * @param value for {@link Kind#LAG}, the number of commands that the reader has yet to process; otherwise 0.
+ * @param value for {@link Kind#LAG}, the number of commands that the reader has yet to process; for
+ *              {@link Kind#READER_STOPPED}, the number of partitions in which it has stopped; otherwise 0.
  */
 public record LogNote(Kind kind, String log, String text, long value)
 {
@@ -30,6 +31,8 @@ public record LogNote(Kind kind, String log, String text, long value)
         MISSING,
         /** The member's replica lacks commands that were decided more than ten seconds ago. */
         BEHIND,
+        /** A reader, such as a consumer group, that has stopped at a record. The log itself is not affected. */
+        READER_STOPPED,
         /** A reader whose lag cannot be measured at present. */
         UNKNOWN_LAG,
         /** The lag of a reader, such as a consumer group. A lag alone does not need attention. */
@@ -38,7 +41,7 @@ public record LogNote(Kind kind, String log, String text, long value)
         /** Whether the note is about a reader, and not about a problem of the log. */
         public boolean isLag()
         {
-            return this == UNKNOWN_LAG || this == LAG;
+            return this == READER_STOPPED || this == UNKNOWN_LAG || this == LAG;
         }
     }
 
