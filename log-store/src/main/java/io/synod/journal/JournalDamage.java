@@ -14,7 +14,11 @@ import io.synod.annotation.Internal;
 @Internal
 public record JournalDamage(String file, Kind kind, long position, long limit, String meaning)
 {
-    /** The consequence of the damage. @hidden */
+    /**
+     * The consequence of the damage.
+     *
+     * @hidden
+     */
     public enum Kind
     {
         /** Records that a crash left unfinished. The member has not acknowledged them, and startup removes them. */

@@ -12,7 +12,8 @@ import io.synod.annotation.Internal;
  * space-separated list of prefixes, and the client may use each of them in each folder.
  *
  * @param folders each ends with a slash. A client can end only leases whose keys are all in the first folder.
- * @param refusal builds the error message for a client and the first key of a range that it may not use. @hidden
+ * @param refusal builds the error message for a client and the first key of a range that it may not use.
+ * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
 @Internal

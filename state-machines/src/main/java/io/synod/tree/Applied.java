@@ -14,7 +14,8 @@ import io.synod.tree.TreeRequest.Origin;
  * @param error   a {@link TreeError} code for the command as a whole.
  * @param results one result per operation of the command; empty for other steps.
  * @param changes the events for watchers.
- * @param session the session that the step opened, moved or ended; null if none. @hidden
+ * @param session the session that the step opened, moved or ended; null if none.
+ * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
 @Internal
@@ -23,7 +24,9 @@ public record Applied(
 {
     /**
      * A session's current state. Connections with another attachment have lost the session. The attachment is 0 once
-     * the session has ended. @hidden
+     * the session has ended.
+     *
+     * @hidden
      */
     public record SessionState(long id, int timeoutMs, long attachment)
     {
