@@ -17,13 +17,14 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * A member's journal in mapped files ({@code docs/internals/journal.md}). One thread appends and makes all calls of
- * {@link Journal}. Other threads read, each with its own {@link JournalReader}. The thread of the {@link Syncer} forces
- * records to the disk and creates segments ahead of use.
+ * A member's write-ahead log, stored in memory-mapped segment files ({@code docs/internals/journal.md}). One thread,
+ * the writer, makes all {@link Journal} calls. Other threads read, each through its own {@link JournalReader}. The
+ * {@link Syncer} thread syncs records to disk and preallocates segments.
+ *
  * <pre>
  *    first record                    durablePosition        tailPosition
  *      v                                   v                     v
- *      [ forced                            | written             | zeros        ] [ a segment ready
+ *      [ synced                            | written             | zeros        ] [ next segment
  * </pre>
  * Appending never waits, and allocates only when the slot index needs a new page.
  */
@@ -82,10 +83,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Opens and recovers the journal in a directory; it is to be replayed next. A new directory gets a new journal with
-     * the given random incarnation. The storage is closed with the journal, or at once if this call fails.
+     * Opens and recovers a journal, which the caller must then replay. A new directory gets an empty journal with the
+     * given random incarnation. The storage is closed with the journal, or immediately if this call fails.
      *
-     * @throws StorageFault if the directory is damaged so that the member must not go on.
+     * @throws StorageFault if the directory is too damaged for the member to start.
      * @throws io.synod.protocol.ConfigException if the directory belongs to another member.
      */
     public static MappedJournal open(final Storage storage, final JournalConfig config, final Incarnation incarnation)
@@ -107,7 +108,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return isSmall;
     }
 
-    /** A small journal offers a few times the length of its recent entries, so that file and draft stay short. */
+    /** A small journal limits a batch to a few times its recent entries, so that its file and draft stay short. */
     @Override
     public int batchLength(final int firstLength, final int maxLength)
     {
@@ -287,9 +288,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     // Truncating.
 
     /**
-     * Removes old slots, as far as whole files can be removed. {@link #firstSlotKept} says which are left. It keeps the
-     * slots after {@code throughSlot}, which must be decided and covered by two snapshots, and the records from
-     * {@code neededPosition} on.
+     * Truncates old slots by removing whole segments; {@link #firstSlotKept} reports the result. It retains the slots
+     * after {@code throughSlot}, and the records from {@code neededPosition} on. {@code throughSlot} must be decided
+     * and covered by two snapshots.
      */
     public boolean truncate(final long throughSlot, final long neededPosition)
     {
@@ -313,21 +314,22 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return point >= 0 && cutPoints.basePosition(point) > files.neededFrom();
     }
 
-    /** As {@link #firstPosition}, without the files that are truncated but not removed yet. */
+    /** Like {@link #firstPosition}, but skips truncated files that have not been removed yet. */
     public long firstPositionKept()
     {
         return Math.max(files.neededFrom(), files.firstPosition());
     }
 
-    /** Whether a file that is not truncated has records of truncated slots. */
+    /** Returns whether a retained file still contains records of truncated slots. */
     public boolean hasDroppedRecords()
     {
         return droppedPosition() > firstPositionKept();
     }
 
     /**
-     * If the file that is appended to has such records, continues in a new one as soon as that is ready;
-     * {@link #isStateDue} then asks for its first record. In a small journal the new file is short.
+     * Closes the active segment early if it contains records of truncated slots. The writer moves on once the next file
+     * is ready, and {@link #isStateDue} then asks for that file's first record. In a small journal the new file is
+     * short.
      */
     public void closeFileWithDroppedRecords()
     {
@@ -343,13 +345,16 @@ public final class MappedJournal extends IndexedRecords implements Journal
         files.erase(firstPositionKept());
     }
 
-    /** Tries to make room on the disk for a file that a truncation needs. May wait for the disk. For any thread. */
+    /** Tries to free disk space for a file that a truncation needs. May block. Any thread may call this. */
     public void makeRoomToTruncate(final long length)
     {
         directory.storage().makeRoomToTruncate(length);
     }
 
-    /** The position after which the records take this many bytes, without padding; negative if all take fewer. */
+    /**
+     * Returns the position from which the records total this many bytes, excluding padding. The result is negative if
+     * the journal is shorter.
+     */
     public long positionKeeping(final long bytes)
     {
         return tail.paddings.positionKeeping(bytes, tail.position());
@@ -361,7 +366,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return slots.positionOfAny(slot);
     }
 
-    /** Grows like {@link #tailPosition}, except when a file is closed early. */
+    /** Grows like {@link #tailPosition}, but excludes the bytes skipped when a segment is closed early. */
     public long appendedBytes()
     {
         return tail.position() - tail.skippedBytes();
@@ -373,13 +378,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
         tail.paddings.add(position, length);
     }
 
-    /** Bytes of each file; a directory keeps what it was made with. */
+    /** The segment length in bytes, which is fixed when the directory is created. */
     public int segmentLength()
     {
         return files.segmentLength();
     }
 
-    /** The position from which on the journal has all records since a replicated time; 0 if that is not known. */
+    /** Returns a position that precedes all records since a replicated time, or 0 if none is known. */
     public long positionFrom(final long timeNs)
     {
         return cutPoints.positionFrom(timeNs);
@@ -393,7 +398,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return staged.isFaulty(slot);
     }
 
-    /** Position of the oldest file that is left. Never decreases. */
+    /** Returns the position of the oldest remaining file. Never decreases. */
     public long firstPosition()
     {
         return files.firstPosition();
@@ -405,36 +410,35 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return tail.position();
     }
 
-    /**
-     * Creates a reader for another thread that reads slots in order. That thread closes it, or else the journal does.
-     */
+    /** Creates a reader for a thread that reads slots in order. The journal closes it if that thread does not. */
     public JournalReader newReader()
     {
         return newReader(1);
     }
 
-    /** As {@link #newReader()}, for a thread that alternates between this many places without mapping files again. */
+    /** Like {@link #newReader()}, for a thread that alternates between this many read positions without remapping. */
     public JournalReader newReader(final int places)
     {
         return readers.newReader(places);
     }
 
-    /** The position up to which the member may vouch for its records. Never decreases. For the thread that appends. */
+    /** Returns the position up to which the member may acknowledge records. Never decreases. Writer thread only. */
     public long durablePosition()
     {
         vouchablePosition = Math.max(vouchablePosition, syncer.vouchablePosition(tail.position()));
         return vouchablePosition;
     }
 
-    /** The part that makes this journal durable, to be run by a thread of its own. */
+    /** Returns the syncer that makes this journal durable. The caller must run it on a separate thread. */
     public Syncer syncer()
     {
         return syncer;
     }
 
     /**
-     * Has the syncer make short runs of records durable in a file that many journals share. Its thread must also call
-     * {@link WriteAhead#work}, which then runs {@code onDurable}. Call this before any thread runs the syncer.
+     * Makes the syncer persist short runs of records in a write-ahead file that many journals share. The syncer thread
+     * must also call {@link WriteAhead#work}, which runs {@code onDurable}. Call this before any thread runs the
+     * syncer.
      */
     public void shareForces(final WriteAhead file, final Runnable onDurable)
     {
@@ -446,13 +450,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return directory.incarnation();
     }
 
-    /** How often the member was started with this directory; at least 1. */
+    /** How many times the member was started with this directory; at least 1. */
     public int life()
     {
         return directory.mark().life();
     }
 
-    /** The number of damaged entries that were not fetched from peers yet. For the thread that appends. */
+    /** Returns the number of damaged entries that have not been fetched from peers yet. Writer thread only. */
     public int faultyCount()
     {
         return slots.faultyCount();
@@ -465,7 +469,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         new Replayer(this, cutPoints, damagedBodies, isTruncated, handler).run(tail.position());
     }
 
-    /** Forces everything and closes the journal. The threads of syncer and readers must have stopped. */
+    /** Syncs everything and closes the journal. The syncer and reader threads must have stopped. */
     @Override
     public void close()
     {
@@ -474,7 +478,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
             return;
         }
         isClosed = true;
-        // A checkpoint of the write-ahead file may come at any time.
+        // Exclude a concurrent checkpoint of the write-ahead file.
         synchronized (syncer)
         {
             end();
@@ -490,7 +494,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         }
         finally
         {
-            // After a failed force the mark does not say that the journal was closed, but the directory is released.
+            // Release the directory even after a failed fsync. The mark then records no clean shutdown.
             CloseHelper.closeAll(draft, syncer::close, readers, slots, segments, files, directory::close);
         }
     }

@@ -10,21 +10,22 @@ import io.synod.protocol.BufferCrc;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The file {@code mark}: what the next start must know about this life of the member, which is the time between its
- * start and its end. It has two copies, written alternately, so that one is whole after a crash during a write. The one
- * with the greater counter is valid.
+ * The {@code mark} file, which records what the next startup must know about the current life of the journal. A life is
+ * one run, from opening until close or crash. The file has two copies, which are written alternately, so that one
+ * survives a crash during a write. The intact copy with the greater counter is valid.
+ *
  * <pre>
  *    0               8       12      16              24              32              40      44      48    52
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  *   | "SYNODMRK"    | format| life  | counter       | durable       | bootId        | state | level | crc | and at 512
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  * </pre>
- * The format is 2 if old segments were removed, or if a snapshot of a peer was installed: earlier versions of Synod
- * cannot read such a journal. Then the position of the first segment comes before crc. It is 3, with the same fields,
- * if the journal has the entry that follows a backup, and 4 if it has had a producer.
+ * The format is 2 once segments were removed or a peer's snapshot was installed, so that releases that cannot read such
+ * a journal reject it. Format 2 adds the position of the first segment before {@code crc}. The format is 3, with the
+ * same fields, once the journal holds the entry that follows a backup, and 4 once it has had a producer.
  * <p>
- * The durable position is stored after each force of the journal, but the mark itself is forced only at the start and
- * at the end of a life. After a crash it may be too low, but never too high.
+ * The durable position is stored after each fsync of the journal, but that store is not synced itself. After a crash
+ * the position may therefore be too low, but never too high.
  * <p>
  * The syncer's methods are synchronized only because of {@link #onProducer}, so the lock is almost never contended.
  */
@@ -36,7 +37,7 @@ final class Mark implements AutoCloseable
     private static final String NEW_NAME = "mark.tmp";
     private static final int COPY_LENGTH = 512;
     private static final long MAGIC = SmallFile.magic("SYNODMRK");
-    /** The format of journals that were never truncated: earlier versions of Synod can read them. */
+    /** The format of a journal that was never truncated, which every release can read. */
     private static final int WHOLE_FORMAT = 1;
     private static final int CUT_FORMAT = 2;
     private static final int RESTORED_FORMAT = 3;
@@ -44,7 +45,7 @@ final class Mark implements AutoCloseable
     private static final int FIRST_POSITION_OFFSET = 48;
     private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
 
-    // Values of the state.
+    // Values of the state field.
     private static final int RUNNING = 0;
     private static final int CLOSED = 1;
     private static final int CUTTING = 2;
@@ -58,9 +59,9 @@ final class Mark implements AutoCloseable
     private long counter;
     private int life;
     private long firstPosition;
-    /** Set by the writer's thread. */
+    /** Whether the journal was never truncated and has no installed snapshot. The writer thread may set it. */
     private volatile boolean isWhole = true;
-    /** Set by the writer's thread. */
+    /** Whether the journal holds the entry that follows a backup. Set by the writer thread. */
     private volatile boolean isRestored;
     private boolean hasProducers;
     private long durablePosition;
@@ -106,7 +107,7 @@ final class Mark implements AutoCloseable
         return life;
     }
 
-    /** Position of the first segment, if older ones were removed; 0 if not. */
+    /** The position of the first segment, or 0 if no segment was ever removed. */
     long firstPosition()
     {
         return firstPosition;
@@ -127,15 +128,15 @@ final class Mark implements AutoCloseable
         return state == CLOSED || state == CUTTING_CLOSED;
     }
 
-    /** Whether a start has begun to write zeros after the tail, and did not finish. */
+    /** Whether a startup began to zero the area after the tail, and did not finish. */
     boolean isCutting()
     {
         return state == CUTTING || state == CUTTING_CLOSED;
     }
 
     /**
-     * Whether a force at the start or end of a life was begun, and did not finish. If it failed, the system may take
-     * pages for written that the disk never got.
+     * Whether a sync at startup or shutdown began and did not finish. If it failed, the operating system may consider
+     * pages clean that never reached the disk.
      */
     boolean isForceInDoubt()
     {
@@ -148,8 +149,8 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Whether the process crashed at {@link Durability#WRITTEN}, but the machine did not. The page cache then has all
-     * its stores, so that damage before the last of them does not come from the crash.
+     * Whether the process crashed at {@link Durability#WRITTEN} without a reboot. The page cache then has all its
+     * writes, so the crash cannot explain damage before the last write.
      */
     boolean isMemoryKept(final boolean isThisBoot)
     {
@@ -163,8 +164,8 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Notes that zeros are going to be written after the tail. If their force fails, the system takes them for written;
-     * this note makes the next start write them again. It is valid until a life begins.
+     * Records that the area after the tail is about to be zeroed. If that fsync fails, the operating system marks the
+     * pages clean, so this state makes the next startup write them again. It lasts until a new life begins.
      */
     void cut()
     {
@@ -173,8 +174,8 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Notes that everything not known to be durable is going to be forced, because a life begins or ends. The note is
-     * not forced itself: only a start without a restart of the machine needs it.
+     * Records that startup or shutdown is about to sync everything not known to be durable. This state is not synced
+     * itself, because it matters only to a startup without a reboot in between.
      */
     synchronized void forcing()
     {
@@ -182,7 +183,7 @@ final class Mark implements AutoCloseable
         store();
     }
 
-    /** Begins a life. Both copies are written first, because the old life must not be valid again if one gets lost. */
+    /** Begins a new life. Both copies are written, so that losing one cannot make the old life valid again. */
     void begin(final long newDurablePosition, final long newBootId, final Durability newLevel)
     {
         life++;
@@ -194,13 +195,13 @@ final class Mark implements AutoCloseable
         storeAndForce();
     }
 
-    /** A record is going to be appended that earlier versions of Synod do not know. For the writer's thread. */
+    /** Raises the format before a snapshot record is appended, which older releases do not know. Writer thread only. */
     void onSnapshot()
     {
         isWhole = false;
     }
 
-    /** The entry is going to be appended that follows a backup: earlier versions of Synod do not know its kind. */
+    /** Raises the format before the entry that follows a backup is appended, whose kind older releases do not know. */
     void onRestored()
     {
         isRestored = true;
@@ -220,8 +221,8 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Notes that the segments before a position are going to be removed. Both copies are written first, because the
-     * older one must not be valid any more.
+     * Records the new first position before segments are removed. Both copies are written, so that losing one cannot
+     * make the old position valid again.
      */
     synchronized void truncate(final long newFirstPosition, final boolean isForced)
     {
@@ -241,7 +242,7 @@ final class Mark implements AutoCloseable
         store();
     }
 
-    /** Ends a life after everything was forced. */
+    /** Records a clean shutdown. Everything must have been synced. */
     synchronized void end(final long newDurablePosition)
     {
         durablePosition = newDurablePosition;
@@ -264,7 +265,7 @@ final class Mark implements AutoCloseable
             throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + 2 * COPY_LENGTH +
                 ": it is truncated. Replace the member.").asDamage();
         }
-        // A newer version of Synod may have written only one copy yet, which makes the other one obsolete.
+        // A newer release may have written only one copy so far, which makes the other one obsolete.
         SmallFile.refuseNewer(NAME, buffer, COPY_LENGTH, MAGIC, FORMAT_VERSION);
         int copies = 0;
         for (int offset = 0; offset < 2 * COPY_LENGTH; offset += COPY_LENGTH)
@@ -320,7 +321,7 @@ final class Mark implements AutoCloseable
         copy.putInt(44, level == Durability.FLUSHED ? 0 : 1, LITTLE_ENDIAN);
         copy.putLong(FIRST_POSITION_OFFSET, firstPosition, LITTLE_ENDIAN);
         final int checksumOffset = checksumOffset(copy);
-        // Unlike SmallFile's checksum, this allocates nothing: it follows every fsync.
+        // This runs after every fsync, so it avoids SmallFile's checksum, which allocates.
         copy.putInt(checksumOffset, crc.reset().update(copy, 0, checksumOffset).value(), LITTLE_ENDIAN);
         file.put((int)(counter & 1) * COPY_LENGTH, copyBytes);
     }

@@ -47,7 +47,7 @@ public final class BatchDescriptor
     {
     }
 
-    /** Bytes that a command takes in a batch. */
+    /** The bytes that a command occupies in a batch, including its header and padding. */
     public static int alignedLength(final int length)
     {
         return BitUtil.align(HEADER_LENGTH + length, 8);
@@ -99,7 +99,7 @@ public final class BatchDescriptor
         buffer.putInt(offset + 12, 0, LITTLE_ENDIAN);
     }
 
-    /** Whose the session is that an entry opens; 0 if it is anybody's. */
+    /** Returns the owner of the session that an entry opens, or 0 if it has none. */
     public static long owner(final Entry entry)
     {
         return entry.length() == 0 ? 0 : entry.buffer().getLong(entry.offset(), LITTLE_ENDIAN);
@@ -112,8 +112,8 @@ public final class BatchDescriptor
     }
 
     /**
-     * Whether the body of an entry fits its kind and command count: every command lies inside it, and it ends with the
-     * last one. Checked before an entry from a message is stored, so that later readers can rely on it.
+     * Whether an entry's body matches its kind and command count: the commands must fill the body exactly. This is
+     * checked before a received entry is stored, so later readers need no checks.
      */
     public static boolean isWellFormed(final Entry entry)
     {

@@ -20,7 +20,7 @@ import io.synod.session.Claimant;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerTable;
 
-/** A member while it leads one ballot: proposes, replicates, decides, hands over. */
+/** The leader role for one ballot: proposes, replicates and decides entries, and transfers leadership. */
 final class Leader extends ReplicaPart
 {
     private final Limits limits;
@@ -33,9 +33,9 @@ final class Leader extends ReplicaPart
     private final Successor successor;
     final Preference preference;
     boolean isDemotionFinal;
-    /** The first slot behind the backup that the cluster was restored from. */
+    /** The first slot after the backup that the cluster was restored from. */
     private final long restoredSlot;
-    /** Whether this ballot still lacks its first own entry. */
+    /** Whether this ballot's first new entry has yet to be proposed. */
     private boolean isFirstDue;
     private boolean isDecisionHeldBack;
     private boolean isHandOverAutomatic;
@@ -55,7 +55,7 @@ final class Leader extends ReplicaPart
         preference = new Preference(this);
     }
 
-    /** Begins to lead at the ballot of the campaign that was won. The stream to each peer starts at its first slot. */
+    /** Starts leading at the winning campaign's ballot. Each peer's stream starts at the campaign's first slot. */
     void start(final boolean isOperatorsChoice)
     {
         final long ballot = campaign.ballot();
@@ -131,7 +131,7 @@ final class Leader extends ReplicaPart
         final int bytes = proposer.openLength() + BatchDescriptor.alignedLength(length);
         if (!pipeline.hasRoom(bytes) || log.gate.isFull() || isMembershipUndecided() || isRestoredDue())
         {
-            // A request that is in the chain already is answered all the same.
+            // A duplicate of a request in the chain needs no capacity, so it still gets its sequence.
             final long known = proposer.lookUp(sessionId, requestId);
             return known != 0 ? known : Proposal.WINDOW_FULL;
         }
@@ -168,7 +168,7 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalWithoutRoom() : result;
     }
 
-    /** A lack of room that may soon be over is no reason to tell anybody that a disk is full. */
+    /** A lack of space that may be temporary is reported as back pressure, not as a full disk. */
     private long refusalWithoutRoom()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
@@ -222,7 +222,7 @@ final class Leader extends ReplicaPart
     {
         if (nextSequence > proposer.nextSequence())
         {
-            // Somebody has read commands that are not in this chain: there is a later leader.
+            // The client has read commands that are not in this chain, so there is a later leader.
             return Proposal.NOT_LEADER;
         }
         return positions.save(name, offset, length, nextSequence, claimant);
@@ -240,7 +240,7 @@ final class Leader extends ReplicaPart
             pipeline.nextSlot(), nextSequence, name, offset, length, step.timeNs()));
     }
 
-    /** Replaces the membership. Until that is decided nothing else is proposed, because other members decide it. */
+    /** Proposes a new membership. Nothing else is proposed until it is decided, because it decides the later slots. */
     long changeMembership(final DirectBuffer description)
     {
         final long refusal = pipeline.hasDecidedOwn() ? refusal(0) : Proposal.WINDOW_FULL;
@@ -262,8 +262,8 @@ final class Leader extends ReplicaPart
     }
 
     /**
-     * Proposes the first entry of this ballot's own: when it is decided, all slots before it are too. It waits until
-     * the window has room, so that quick changes of leaders do not pile up undecided slots.
+     * Proposes this ballot's first new entry. Once that is decided, so are all earlier slots. It waits for capacity in
+     * the window, so that rapid leader changes do not pile up undecided slots.
      */
     private void proposeFirst()
     {
@@ -277,15 +277,15 @@ final class Leader extends ReplicaPart
         return pipeline.nextSlot() == restoredSlot;
     }
 
-    /** Whether all others must wait, so that the first slot behind a backup has nothing else. */
+    /** Whether other proposals must wait, so that the first slot after a backup gets the {@code RESTORED} entry. */
     private boolean isRestoredDue()
     {
         return isFirstDue && isBehindBackup();
     }
 
     /**
-     * Begins an input that is not an offer. It ends the open batch first, because nothing else can be appended to the
-     * journal while a batch lies open at its tail.
+     * Begins any input other than an offer. The open batch is closed first, because nothing else can be appended to the
+     * journal while a batch is being written at its tail.
      */
     void beginInput()
     {
@@ -293,7 +293,7 @@ final class Leader extends ReplicaPart
         closeBatch();
     }
 
-    /** The open batch, if there is one, becomes the entry of the next slot. */
+    /** Proposes the open batch, if there is one. */
     private void closeBatch()
     {
         if (proposer.isOpen())
@@ -340,7 +340,7 @@ final class Leader extends ReplicaPart
                 return;
             }
             stream.onGap(expectedSlot, pipeline, step.nowNs());
-            // The peer may lack a recovered value that its promise reported: from now on it gets the body.
+            // The peer may lack a recovered value that its promise reported, so send the body from now on.
             campaign.holdsNot(from, stream.nextSlot());
         }
     }
@@ -386,7 +386,7 @@ final class Leader extends ReplicaPart
         return workCount + (handOver.isActive() ? workHandOver() : leaveIfFull());
     }
 
-    /** For how long this leader needs no step, as in {@link Replica#restNs}. */
+    /** Returns how long this leader can sleep; see {@link Replica#restNs}. */
     long restNs()
     {
         final boolean isProposing = isFirstDue && !room.isFull() || proposer.isOpen() ||
@@ -394,7 +394,7 @@ final class Leader extends ReplicaPart
         return isProposing || handOver.isActive() || !streams.isDrained(pipeline) ? 0 : preference.restNs();
     }
 
-    /** Whether clients have to wait until somebody makes room on this member's disk: nobody can lead in its place. */
+    /** Whether clients must wait until space is freed on this member's disk, because no other member can take over. */
     boolean isJournalFull()
     {
         return room.isFull() && !(handOver.isActive() && successor.isFirstTry());

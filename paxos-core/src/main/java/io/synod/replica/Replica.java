@@ -24,14 +24,14 @@ import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
- * One member of one group: Multi-Paxos as {@code docs/internals/protocol.md} describes it. Deterministic: what it does
- * follows from its config, its journal and the order of its inputs. All calls come from one thread. None blocks, and
- * none allocates, except in a campaign that recovers more slots than two windows hold.
+ * One member of one Multi-Paxos group, as specified in {@code docs/internals/protocol.md}. It is deterministic: its
+ * behavior depends only on its configuration, its journal and the order of its inputs. All calls must come from one
+ * thread. No call blocks, and none allocates, except in a campaign that recovers more than two windows of slots.
  * <p>
- * Inputs are messages of peers ({@link #inbox}), news of this machine ({@link #onDurable}, {@link #doWork}) and wishes
- * of clients ({@link #offer}, {@link #openSession} and others). An input acts by calls on the two ports before it
- * returns; a port must not call back. Each input but an offer ends the batch of commands that the leader has open.
- * After an {@link io.synod.protocol.InvariantViolation} or any other exception, every further input throws.
+ * The inputs are messages from peers ({@link #inbox}), local events ({@link #onDurable}, {@link #doWork}) and client
+ * requests ({@link #offer}, {@link #openSession} and others). An input calls the journal and the outbox before it
+ * returns, and they must not call back. Every input except an offer closes the leader's open batch. After an
+ * {@link io.synod.protocol.InvariantViolation} or any other exception, every further input throws.
  */
 @Internal
 public final class Replica extends ReplicaPart
@@ -56,7 +56,7 @@ public final class Replica extends ReplicaPart
         this(config, new Group(config.membership()), journal, outbox, LogState.EMPTY);
     }
 
-    /** As below, without a backup. */
+    /** Starts a member of a cluster that was not restored from a backup. */
     public Replica(
         final ReplicaConfig config,
         final Group group,
@@ -68,13 +68,13 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Starts a member that knows its peers by their incarnations, so that the membership can change.
+     * Starts a member that knows its peers' incarnations, so that the membership can change.
      *
-     * @param group        with the membership that the log begins with. Belongs to the replica from now on.
+     * @param group        has the log's initial membership. The replica takes ownership of it.
      * @param journal      is replayed here; everything in it counts as durable.
-     * @param snapshot     the newest one on this member's disk.
-     * @param restoredSlot the first slot behind the backup that the cluster was restored from: whoever leads proposes a
-     *                     {@link io.synod.protocol.EntryKind#RESTORED} there. {@link Slot#NONE} if there was no backup.
+     * @param snapshot     the newest snapshot on this member's disk.
+     * @param restoredSlot the first slot after the backup that the cluster was restored from, or {@link Slot#NONE}. The
+     *                     leader proposes a {@link io.synod.protocol.EntryKind#RESTORED} entry there.
      */
     public Replica(
         final ReplicaConfig config,
@@ -100,7 +100,7 @@ public final class Replica extends ReplicaPart
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
     }
 
-    /** Takes the messages of peers. */
+    /** Returns the receiver for messages from peers. */
     public Inbox inbox()
     {
         return peerInputs;
@@ -136,23 +136,23 @@ public final class Replica extends ReplicaPart
         leader.isDemotionFinal = true;
     }
 
-    /** Lets pulses stand in for unchanged heartbeats. All members must do so. Call this before the first input. */
+    /** Lets pulses replace unchanged heartbeats. All members must enable this. Call it before the first input. */
     public void stand(final StandingLinks standing)
     {
         heartbeats.stand(standing);
     }
 
     /**
-     * For how long {@link #doWork} need not be called, after a call that returned 0. It is 0 if calls are needed at the
-     * usual short intervals, and always without {@link #stand}. A change of a peer's pulses ends the rest, and so does
-     * any input: call {@code doWork} before that input, so that the replica has the time.
+     * Returns how long the replica can sleep after a {@link #doWork} that returned 0. The result is 0 if it needs calls
+     * at the usual short intervals, which is always the case without {@link #stand}. Any input, or a change in a peer's
+     * pulses, ends the sleep. Call {@code doWork} before such an input, so that the replica has the current time.
      */
     public long restNs()
     {
         return rest.restNs();
     }
 
-    /** The disk has the journal up to a position, which never falls: answers that waited for it may leave. */
+    /** Called when the journal is durable up to a position, which never decreases. Releases the waiting responses. */
     public void onDurable(final long position)
     {
         leader.beginInput();
@@ -161,10 +161,12 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Appends a command of up to {@code maxCommandLength} bytes, if this member leads. Commands that are offered one
-     * directly after the other share a batch. The request id is the one after the session's last, or an older one
-     * again. The buffer is read only during the call. Returns the command's sequence, or a code of {@link Proposal}.
-     * The sequence is final when {@link #decidedSequence()} reaches it while this member still leads the same ballot.
+     * Appends a command of up to {@code maxCommandLength} bytes, if this member leads. Consecutive offers share a
+     * batch. The request id must be the session's next one, or an earlier one for a retry. The buffer is read only
+     * during the call.
+     * <p>
+     * Returns the command's sequence, or a {@link Proposal} code. The sequence is final once {@link #decidedSequence()}
+     * reaches it while this member still leads at the same ballot.
      */
     public long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
@@ -186,16 +188,16 @@ public final class Replica extends ReplicaPart
             leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
     }
 
-    /** Opens a session that is anybody's. */
+    /** Opens a session without an owner. */
     public long openSession()
     {
         return openSession(0);
     }
 
     /**
-     * Opens a session and returns its id, or a code of {@link Proposal}. The session is open when
-     * {@link #decidedThrough()} reaches the id while this member still leads the same ballot. The owner is as in
-     * {@link SessionTable#ownerOf}; members of the first releases know only 0, for a session that is anybody's.
+     * Opens a session and returns its id, or a {@link Proposal} code. The session is open once
+     * {@link #decidedThrough()} reaches the id while this member still leads at the same ballot. The owner is as in
+     * {@link SessionTable#ownerOf}. Members of the first releases support only 0, which means no owner.
      */
     public long openSession(final long owner)
     {
@@ -234,8 +236,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * As above, for a client that must own the name, and becomes its owner if it has none. That takes further entries:
-     * call this again after {@link Proposal#WINDOW_FULL}.
+     * Saves a position for a client that must own the name, and becomes its owner if it has none. Claiming a name needs
+     * additional entries, so call this again after {@link Proposal#WINDOW_FULL}.
      */
     public long savePosition(
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
@@ -278,8 +280,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Hands leadership over to another voter as soon as that has accepted the whole log. Until then nothing new is
-     * proposed. Returns the slot that the voter must reach first, or {@link Proposal#NOT_LEADER} or
+     * Transfers leadership to another voter once that voter has accepted the whole log. Until then, nothing new is
+     * proposed. Returns the slot that the voter must reach, {@link Proposal#NOT_LEADER} or
      * {@link Proposal#NOT_A_VOTER}.
      */
     public long transferLeadership(final int to)
@@ -308,8 +310,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Does what is due at a time: sends answers, entries and heartbeats, and starts or ends campaigns. The work of one
-     * call is bounded. The wall clock is in nanoseconds since 1970, and may step. Returns 0 if there was nothing to do.
+     * Runs one duty cycle: sends the responses, entries and heartbeats that are due, and starts or ends campaigns. The
+     * work per call is bounded. {@code wallNs} is in nanoseconds since 1970, and may jump. Returns 0 if there was
+     * nothing to do.
      */
     public int doWork(final long nowNs, final long wallNs)
     {
@@ -339,7 +342,7 @@ public final class Replica extends ReplicaPart
         return workCount;
     }
 
-    /** Replicated time at the last {@link #doWork}, in nanoseconds since 1970: an entry has it if this member leads. */
+    /** Replicated time at the last {@link #doWork}, in nanoseconds since 1970. A leader stamps new entries with it. */
     public long timeNs()
     {
         return step.timeNs();
@@ -355,10 +358,7 @@ public final class Replica extends ReplicaPart
         return memberRole.role();
     }
 
-    /**
-     * Why this member campaigned last, or why it ceased to lead if that was later; {@link RoleCause#NONE} if it has
-     * done neither since its start.
-     */
+    /** Why this member last campaigned or stepped down; {@link RoleCause#NONE} if it has done neither since startup. */
     public RoleCause roleCause()
     {
         return memberRole.cause();
@@ -370,7 +370,7 @@ public final class Replica extends ReplicaPart
         return elector.followedBallot();
     }
 
-    /** The last slot up to which this member holds all decided entries. It falls only by a restart. */
+    /** The last slot up to which this member has all decided entries. It decreases only at a restart. */
     public long decidedThrough()
     {
         return log.decidedThrough();
@@ -394,13 +394,11 @@ public final class Replica extends ReplicaPart
         return log.positions;
     }
 
-    /** What snapshots need from a replica. */
     public ReplicaSnapshots snapshots()
     {
         return snapshots;
     }
 
-    /** What linearizable reads need from a replica. */
     public ReplicaReads reads()
     {
         return reads;
@@ -412,16 +410,16 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Whether this member leads, but can take no commands because its disk is full, and no other member can lead in its
-     * place. While the next file is only late, or leadership is handed over, commands need only wait. Stays true until
-     * room is made, here or at another member.
+     * Whether this member leads but cannot take commands, because its disk is full and no other member can take over.
+     * False while the next segment is merely late, or leadership is being transferred. Stays true until space is freed
+     * on this or another member.
      */
     public boolean isJournalFull()
     {
         return memberRole.isLeader() && leader.isJournalFull();
     }
 
-    /** Numbers for counters, tools and checkers. */
+    /** Returns a view of the replica's state for metrics, tools and checkers. */
     public ReplicaView view()
     {
         return new ReplicaView(this, leader);

@@ -22,10 +22,10 @@ import io.synod.session.ProducerTable;
 import io.synod.session.SessionTable;
 
 /**
- * Makes a leader's entries: numbers the commands, and writes a batch of them in place at the journal's tail. Requests
- * that the chain has already are found in a table of sessions and not appended again. That table covers undecided slots
- * too: a client may repeat a request before its first try is decided. Each {@code make} method returns an entry with
- * all but the checksum, which the journal adds, or null if the journal is full.
+ * Creates a leader's entries: numbers the commands, and writes each batch in place at the journal's tail. A session
+ * table deduplicates requests. It covers undecided slots too, because a client may retry before its first attempt is
+ * decided. Each {@code make} method returns an entry without its checksum, which the journal adds, or null if the
+ * journal is full.
  */
 @Internal
 public final class Proposer
@@ -47,7 +47,6 @@ public final class Proposer
     private long batchTimeNs;
     private long membershipSlot;
 
-    /** A proposer that does not lead yet. */
     public Proposer(final Journal journal, final Limits limits, final Group group)
     {
         this.journal = journal;
@@ -59,7 +58,8 @@ public final class Proposer
     }
 
     /**
-     * Begins a leadership from the decided state. Afterwards {@link #onRecovered} adds each recovered slot, in order.
+     * Starts a leadership from the decided state. Call {@link #onRecovered} afterwards for each recovered slot, in
+     * order.
      */
     public void start(final long newBallot, final SessionTable decidedSessions, final Learner learner)
     {
@@ -71,9 +71,7 @@ public final class Proposer
         lastTimeNs = learner.lastTimeNs();
     }
 
-    /**
-     * Adds the next recovered slot of the chain, which the journal holds at this ballot. Returns the bytes of its body.
-     */
+    /** Adds the next recovered slot, which the journal must have at this ballot. Returns the length of its body. */
     public int onRecovered(final long slot)
     {
         Verify.that(journal.read(slot, entry), "a recovered slot is held by the leader", slot, ballot);
@@ -94,8 +92,8 @@ public final class Proposer
     }
 
     /**
-     * Adds a command to the open batch, or opens one; a request that the chain has already is only looked up. Returns
-     * its sequence, or a code of {@link Proposal}.
+     * Adds a command to the open batch, opening one if necessary. A duplicate request is only looked up. Returns the
+     * command's sequence, or a {@link Proposal} code.
      */
     public long offer(
         final long sessionId,
@@ -212,7 +210,7 @@ public final class Proposer
         isOpen = false;
     }
 
-    /** Makes an entry of the open batch, with all but body and checksum, which the journal adds. */
+    /** Closes the open batch and returns its entry. The journal adds the checksum. */
     public Entry closeBatch(final long slot)
     {
         isOpen = false;
@@ -316,15 +314,15 @@ public final class Proposer
     }
 
     /**
-     * The last slot of this chain whose entry replaces the membership, or {@link Slot#NONE}. Nothing is proposed behind
-     * it until it is decided, because other members decide that.
+     * The slot of the last membership entry in this chain, or {@link Slot#NONE}. Nothing is proposed after it until it
+     * is decided, because the new membership decides the later slots.
      */
     public long membershipSlot()
     {
         return membershipSlot;
     }
 
-    /** The sequence of the first command behind the chain, at least 1. Valid only while no batch is open. */
+    /** The sequence of the first command after the chain, at least 1. Valid only while no batch is open. */
     public long nextSequence()
     {
         return nextSequence;

@@ -77,7 +77,7 @@ public final class LogStateCheck
         return at == copy.capacity();
     }
 
-    /** Whether bytes describe a membership, or are empty, which stands for the first one. */
+    /** Whether bytes describe a membership, or are empty, which means the initial membership. */
     public static boolean isMembership(final DirectBuffer description)
     {
         return description.capacity() == 0 || MembershipDescriptor.isWellFormed(description, 0, description.capacity());

@@ -12,9 +12,10 @@ import io.synod.protocol.Proposal;
 import io.synod.protocol.Verify;
 
 /**
- * For each open session the last request id in the log, and the sequences of its last requests
- * (Ongaro, "Consensus: Bridging Theory and Practice", 6.3). An open-addressed hash table of session ids. Each session
- * has a ring of sequences, which is allocated when it opens: most members have few.
+ * The deduplication table: for each open session, its last request id in the log and the sequences of its recent
+ * requests (Ongaro, "Consensus: Bridging Theory and Practice", 6.3). It is an open-addressing hash table keyed by
+ * session id. A session's ring of sequences is allocated when the session opens, because most members have few
+ * sessions.
  */
 public final class SessionTable
 {
@@ -33,7 +34,7 @@ public final class SessionTable
     private long[] lastTimesNs;
     /** As in {@link BatchDescriptor#owner}. */
     private long[] owners;
-    /** The ring of each open session; null at a free place. */
+    /** The ring of each open session; null in a free bucket. */
     private long[][] sequences;
     private int openSessions;
     private int lastFound;
@@ -97,13 +98,13 @@ public final class SessionTable
         return find(sessionId) != NOT_FOUND;
     }
 
-    /** Number of places in the table, to go through all sessions; more than may be open. */
+    /** The number of buckets, for iterating over all sessions. It exceeds the number of open sessions. */
     public int capacity()
     {
         return ids.length;
     }
 
-    /** The id of the session at a place below {@link #capacity}; 0 if the place is free. */
+    /** The id of the session in a bucket below {@link #capacity}; 0 if the bucket is free. */
     public long sessionIdAt(final int place)
     {
         return ids[place];
@@ -126,7 +127,7 @@ public final class SessionTable
         return i == NOT_FOUND ? Proposal.SESSION_UNKNOWN : lastTimesNs[i];
     }
 
-    /** Whose a session is; 0 if it is anybody's, or not open. */
+    /** Returns a session's owner; 0 if it has none or is not open. */
     public long ownerOf(final long sessionId)
     {
         final int i = find(sessionId);
@@ -174,7 +175,7 @@ public final class SessionTable
         sequenceAt(i, requestId, sequence);
     }
 
-    /** A short ring has not wrapped around yet, so its sequences keep their places. */
+    /** Grows a ring if necessary. A short ring has not wrapped around yet, so its sequences keep their indexes. */
     private void fitRing(final int i, final long requestId)
     {
         if (sequences[i].length < rememberedRequests && requestId >= sequences[i].length)
@@ -184,7 +185,7 @@ public final class SessionTable
         }
     }
 
-    /** Takes the next entry of the log: its commands, or the session that it opens or closes. */
+    /** Applies the next log entry: its commands, or the session that it opens or closes. */
     public void onEntry(final Entry entry)
     {
         switch (entry.kind())
@@ -230,7 +231,7 @@ public final class SessionTable
         return copy;
     }
 
-    /** No copy needs to hear of changes any more. */
+    /** Stops notifying the copy of changes. */
     public void endCopy()
     {
         copy = null;
@@ -248,7 +249,7 @@ public final class SessionTable
         SessionsCopy.load(from, this);
     }
 
-    /** Opens a session that has requests already. Returns its place. */
+    /** Opens a session that already has requests. Returns its bucket. */
     int restore(final long sessionId, final long lastRequestId, final long timeNs, final long owner)
     {
         final int i = open(sessionId, timeNs, owner);
@@ -277,7 +278,7 @@ public final class SessionTable
         return owners[i];
     }
 
-    /** Number of sequences that are kept for the session at a place. */
+    /** The number of sequences retained for the session in a bucket. */
     int rememberedAt(final int i)
     {
         return (int)Math.min(lastRequestIds[i], rememberedRequests);
@@ -309,7 +310,7 @@ public final class SessionTable
         {
             if (ids[i] != FREE)
             {
-                // A sum, because the same session can have different places on two members.
+                // A sum, because the same session can be in different buckets on two members.
                 digest += mix(ids[i] * 31 + mix(lastRequestIds[i] * 31 + mix(lastTimesNs[i] + owners[i])));
             }
         }
@@ -366,7 +367,7 @@ public final class SessionTable
         return i;
     }
 
-    /** All sessions change their places, so a copy in progress is completed first. */
+    /** Rehashing moves all sessions, so a copy in progress is completed first. */
     private void grow()
     {
         for (int i = 0; i < ids.length; i++)

@@ -26,14 +26,14 @@ public final class SessionsCopy
 {
     private static final int HEAD_LENGTH = 4 * Long.BYTES;
 
-    /** Bounds the time of one step: bytes that are copied, and places that are looked at. */
+    /** Bound the duration of one step: the bytes copied and the buckets visited. */
     private static final int STEP_LENGTH = 64 << 10;
     private static final int STEP_PLACES = 1024;
 
     private final SessionTable table;
     private final UnsafeBuffer buffer;
 
-    /** Whether the session at a place of the table still has to be copied. */
+    /** For each bucket of the table, whether its session still has to be copied. */
     private final boolean[] isPending;
     private int nextPlace;
     private int length;
@@ -71,7 +71,7 @@ public final class SessionsCopy
         return buffer;
     }
 
-    /** The session at a place is about to change. */
+    /** Copies the session in a bucket if it is still pending. Called before that session changes. */
     void beforeChange(final int place)
     {
         if (isPending[place])
