@@ -73,6 +73,24 @@ final class SynodCommandsTest
     }
 
     @Test
+    void manyLogsAreCreatedAndSurviveAKillAndARestart() throws IOException
+    {
+        onlyInLongForm();
+        final StringWriter said = new StringWriter();
+        final int exitCode = BenchCommand.commandLine().setOut(new PrintWriter(said, true)).execute(
+            "logs", "--sections=create,idle,kill,restart", "--logs=20", "--seconds=1", "--warm-up=0",
+            "--jvm=-XX:TieredStopAtLevel=1", "--out", directory.toString());
+
+        assertEquals(0, exitCode, said::toString);
+        final String table = Files.readString(directory.resolve("logs.txt"));
+        for (final String row : List.of("create", "idle", "killed", "restart"))
+        {
+            assertTrue(table.contains(row), table);
+        }
+        assertFalse(Files.exists(directory.resolve("run-1")), "the journals are left");
+    }
+
+    @Test
     void answersAndQueriesAreTimed() throws IOException
     {
         onlyInLongForm();
