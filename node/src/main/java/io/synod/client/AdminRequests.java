@@ -22,17 +22,17 @@ import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 
 /**
- * The requests of a client that are neither commands nor queries: for a status, a snapshot, a backup, a change of
- * members, or the position of a named subscription. There is one at a time. It is repeated until its handler has taken
- * a reply as the last one; members know a repeat by its nonce. One thread; no sockets and no clock.
+ * A client's requests other than commands and queries: status, snapshot, backup, membership change, or the position of
+ * a named subscription. One request is active at a time. It is resent until its handler accepts a reply as final;
+ * members recognize a retry by its nonce. Single-threaded, with no sockets and no clock.
  */
 @Internal
 public final class AdminRequests
 {
-    /** In place of a member's id: the member that leads, and the next one if that changes. */
+    /** Instead of a member id: the current leader, whichever member that is. */
     public static final int LEADER = -2;
 
-    /** In place of a member's id: each member. */
+    /** Instead of a member id: every member. */
     public static final int ALL = -3;
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -41,7 +41,7 @@ public final class AdminRequests
     @FunctionalInterface
     public interface Sender
     {
-        /** Returns false if there is no room now. */
+        /** Returns false under back pressure. */
         boolean send(RequestOutbox outbox, long nonce);
     }
 
@@ -53,17 +53,17 @@ public final class AdminRequests
         boolean onReply(int memberId, T reply);
     }
 
-    /** The reply to a change of members: the slot of the change, or a code of {@code Proposal}. */
+    /** The reply to a membership change: the slot of the change, or a code of {@code Proposal}. */
     public record Changed(long result, boolean isDecided)
     {
     }
 
-    /** The reply about a named subscription: where it is and 0, or a code of {@code Proposal}. */
+    /** The reply about a named subscription: its position and 0, or a code of {@code Proposal}. */
     public record Positioned(SavedPosition position, long result)
     {
     }
 
-    /** The messages that come before a status, and belong to it. */
+    /** The parts of a status that arrive as separate messages before it. */
     private static final class StatusParts
     {
         private String addresses = "";
@@ -87,7 +87,7 @@ public final class AdminRequests
     private Handler<Object> handler;
     private int to;
     private long intervalNs;
-    /** The members that have given their last reply. */
+    /** The members that have sent their final reply. */
     private long done;
 
     AdminRequests(final Members members, final MemberLinks links, final long seed)
@@ -98,11 +98,11 @@ public final class AdminRequests
     }
 
     /**
-     * Begins a request, in place of the one before.
+     * Starts a request, replacing the previous one.
      *
-     * @param memberId whom to ask; or {@link #LEADER}, or {@link #ALL}.
-     * @param repeatNs time after which it is sent again.
-     * @param type     of its replies.
+     * @param memberId the member to ask, {@link #LEADER} or {@link #ALL}.
+     * @param repeatNs the retry interval.
+     * @param type     the type of the replies.
      */
     public <T> void ask(
         final int memberId, final long repeatNs, final Sender request, final Class<T> type, final Handler<T> replies)
@@ -117,7 +117,7 @@ public final class AdminRequests
         Arrays.fill(parts, null);
     }
 
-    /** Whether a request lacks its last reply. */
+    /** Whether a request is waiting for its final reply. */
     public boolean isWaiting()
     {
         return sender != null;
@@ -130,7 +130,7 @@ public final class AdminRequests
         handler = null;
     }
 
-    /** Sends the request where it is due. */
+    /** Sends the request to each member for which it is due. */
     int work(final long nowNs)
     {
         if (!isWaiting())
@@ -158,13 +158,13 @@ public final class AdminRequests
 
     private boolean trySend(final int memberId)
     {
-        // A member that serves no more clients still replies to an administrator, who may have come to find out why.
+        // A member at its connection limit still replies to an administrator, who may be investigating that.
         if (!members.isServing(memberId) && !members.isRefusing(memberId))
         {
             return false;
         }
-        // The member may have dropped this connection while nobody polled it. Other clients first hear who is there
-        // now: a position must not get into a cluster that has replaced its own.
+        // Administrators reconnect on a retry, because the member may have dropped an unpolled connection. Other
+        // clients must check the formation first, so that a position is not saved in a replacement cluster.
         final boolean connects = members.isAdministrator() && sentNs[memberId] != LONG_AGO;
         return (!connects || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
     }
@@ -186,7 +186,7 @@ public final class AdminRequests
         return repliedNonce == nonce && isWaiting() && memberId <= Ballot.MAX_MEMBER_ID;
     }
 
-    /** Those of an earlier request are kept nowhere. */
+    /** Returns a throwaway object for a reply to an earlier request. */
     private StatusParts partsOf(final int memberId, final long repliedNonce)
     {
         if (!isCurrent(memberId, repliedNonce))

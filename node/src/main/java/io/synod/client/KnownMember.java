@@ -4,7 +4,7 @@ package io.synod.client;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.ClusterMembers;
 
-/** What a client knows of one member. {@link Members} changes it. */
+/** What a client knows about one member. {@link Members} updates it. */
 final class KnownMember
 {
     static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -12,21 +12,21 @@ final class KnownMember
     final int memberId;
     boolean isServing;
     boolean isSessionTold;
-    /** Whether it has said last that it serves no more clients. */
+    /** Whether the member last reported that it accepts no more clients. */
     boolean isRefusing;
     boolean knowsPositions;
     long leaderBallot = Ballot.NONE;
-    /** Who it has said that the members are; null before. */
+    /** The membership that it last reported; null until then. */
     ClusterMembers cluster;
     long heardNs = LONG_AGO;
     long connectSentNs = LONG_AGO;
     /** When the first unanswered Connect was sent; {@link #LONG_AGO} if there is none. */
     long soughtSinceNs = LONG_AGO;
     long keepAliveSentNs = LONG_AGO;
-    /** When a part of a long answer came last. */
+    /** When the last part of a long answer arrived. */
     long partNs = LONG_AGO;
     long decidedSequence;
-    /** Of a member that leads. */
+    /** The refusal code, if this member leads. */
     int refusal;
 
     KnownMember(final int memberId)

@@ -8,12 +8,12 @@ import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.ReplyInbox;
 
 /**
- * Puts the parts of long answers together. A member sends one answer after the other, but several may do so at once.
- * Takes memory only meanwhile.
+ * Reassembles long answers from their parts. A member sends one answer at a time, but several members may send
+ * concurrently. Uses memory only while an answer is incomplete.
  */
 final class LongReplies
 {
-    /** The beginning of an answer. */
+    /** A partly received answer. */
     private static final class Answer
     {
         private final long source;
@@ -46,10 +46,10 @@ final class LongReplies
     private Int2ObjectHashMap<Answer> begun;
 
     /**
-     * Takes the next part that has come from a member.
+     * Adds the next part from a member.
      *
-     * @param part  copied.
-     * @param inbox gets the answer when it is whole. If a part is missing it never is, and must be asked for again.
+     * @param part  its contents are copied.
+     * @param inbox gets the answer once it is complete. If a part is lost, the answer must be requested again.
      */
     void add(final int memberId, final AnswerPart part, final ReplyInbox inbox)
     {
@@ -80,7 +80,7 @@ final class LongReplies
         }
         else
         {
-            // Only a leader answers commands: what an earlier one has begun will not go on.
+            // Only a leader answers commands, so an earlier leader's partial answer will never complete.
             begun.values().removeIf(other -> other.requestId != AnswerPart.QUERY);
             inbox.onResult(
                 memberId, answer.source, answer.requestId, answer.result, answer.bytes, 0, answer.length);

@@ -4,7 +4,7 @@ package io.synod.client;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.ReplyInbox;
 
-/** What keeps connections with all members, and asks one of them for something. */
+/** The base of the client cores, which stay connected to all members and send requests to one of them. */
 abstract class MemberCore implements ReplyInbox
 {
     final MemberLinks links;

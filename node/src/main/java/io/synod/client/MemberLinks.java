@@ -10,15 +10,15 @@ import io.synod.transport.client.RequestOutbox;
 public interface MemberLinks
 {
     /**
-     * Ids of the members.
+     * The ids of the members.
      *
-     * @return the same array until the members change.
+     * @return the same array until the membership changes.
      */
     int[] memberIds();
 
     /**
-     * The members have changed: connects to those that are new, and to those that have moved. {@link #memberIds} is
-     * another array then.
+     * Applies a membership change: connects to new members, and to those that have moved. {@link #memberIds} then
+     * returns a new array.
      */
     default void follow(final ClusterMembers members)
     {
@@ -26,10 +26,10 @@ public interface MemberLinks
     }
 
     /**
-     * Another cluster answers than before, perhaps restored from a backup. What is known of the members counts no
-     * longer: epochs may begin at 1 again.
+     * A different cluster now responds, perhaps one restored from a backup. The known membership is obsolete, and
+     * epochs may restart at 1.
      *
-     * @param formation of that cluster.
+     * @param formation the new cluster's formation id.
      */
     default void replaced(final long formation)
     {
@@ -54,17 +54,13 @@ public interface MemberLinks
         return 0;
     }
 
-    /**
-     * The longest command that fits into a frame, in bytes.
-     *
-     * @return always the same.
-     */
+    /** The longest command that fits into a frame, in bytes. It never changes. */
     int maxCommandLength();
 
     /**
-     * Bytes of commands that are sent together: more would not fit into one datagram.
+     * The maximum size of a batch of commands, so that it fits into one datagram.
      *
-     * @return length of a batch as in {@link RequestOutbox#sendAppendBatch}; 0 if commands are not to wait for others.
+     * @return a length as in {@link RequestOutbox#sendAppendBatch}; 0 if commands should not be batched.
      */
     int maxBatchLength(int memberId);
 
@@ -80,16 +76,15 @@ public interface MemberLinks
         return 0;
     }
 
-    /** Whether the commands that were sent to a member are no longer on their way. False if the links cannot tell. */
+    /** Whether the commands sent to a member are no longer in transit. False if the links cannot determine that. */
     default boolean isDelivered(final int memberId)
     {
         return false;
     }
 
     /**
-     * Number of clients that share the way to the members. The more there are, the fewer keep-alives each sends.
-     *
-     * @return 1 for a client alone.
+     * The number of clients that share these channels, at least 1. The more there are, the fewer keep-alives each
+     * sends.
      */
     default int sharers()
     {
@@ -104,9 +99,9 @@ public interface MemberLinks
     RequestOutbox outbox(int memberId);
 
     /**
-     * Tells a member the response channel of this client.
+     * Sends this client's response channel to a member.
      *
-     * @return false if there is no room now, or the channel is not known yet.
+     * @return false under back pressure, or if the channel is not known yet.
      */
     boolean sendConnect(int memberId);
 }

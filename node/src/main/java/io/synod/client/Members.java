@@ -14,8 +14,8 @@ import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 
 /**
- * The state of the members as a client knows it: which of them serve it, and which leads. The client stays connected to
- * all of them, so that the next leader can tell it at once. One thread; no sockets and no clock.
+ * A client's view of the members: which of them serve it, and which one leads. The client stays connected to all of
+ * them, so that a new leader can notify it immediately. Single-threaded, with no sockets and no clock.
  */
 @Internal
 public final class Members
@@ -41,7 +41,6 @@ public final class Members
     private boolean wasReplaced;
     private boolean isAdministrator;
 
-    /** Starts without any connection. */
     public Members(final MemberLinks links, final ClientTimes times)
     {
         this.links = links;
@@ -50,8 +49,8 @@ public final class Members
     }
 
     /**
-     * Says that this client needs no service, and is polled only while it has a request. A member has few refusals to
-     * give, so one that refuses is left alone for a while; and each repeat of a request connects again.
+     * Marks this as an administrative client, which is polled only while it has a request. Each retry reconnects. A
+     * member can hold only a few rejected connections, so reconnecting to one that rejects clients is slowed down.
      */
     public void asAdministrator()
     {
@@ -63,7 +62,7 @@ public final class Members
         return isAdministrator;
     }
 
-    /** The members are those that the links go to. */
+    /** Rebuilds the member table from the links. */
     private void takeIds()
     {
         memberIds = links.memberIds();
@@ -82,7 +81,7 @@ public final class Members
         }
     }
 
-    /** The number of members that the links go to. */
+    /** The number of members. */
     int size()
     {
         return members.length;
@@ -104,7 +103,7 @@ public final class Members
         links.follow(cluster);
     }
 
-    /** Who a member has said that the members are; null if it has not. */
+    /** The membership that a member has reported; null if it has reported none. */
     ClusterMembers clusterOf(final int memberId)
     {
         return find(memberId) == null ? null : memberOf[memberId].cluster;
@@ -116,9 +115,9 @@ public final class Members
     }
 
     /**
-     * Whether a member belongs to another cluster than those that have answered before: a new one at the same
-     * addresses, perhaps restored from a backup. Then this forgets what those have said. A member of the first release
-     * does not say which cluster it is.
+     * Returns whether a member belongs to a different cluster than earlier responses came from: a new one at the same
+     * addresses, perhaps restored from a backup. If so, the old cluster's state is discarded. Members of the first
+     * release do not report their cluster.
      */
     boolean noteCluster(final MemberState state)
     {
@@ -142,18 +141,15 @@ public final class Members
         return isReplaced;
     }
 
-    /**
-     * Whether another cluster has ever taken the place of the one that this client met first. Its log may have other
-     * commands from some sequence on.
-     */
+    /** Whether the first cluster that this client saw was ever replaced. The new log may diverge from the old one. */
     public boolean wasReplaced()
     {
         return wasReplaced;
     }
 
     /**
-     * Sends the messages that are due to each member. They keep a session alive, unless its id is 0, and say up to
-     * which request id all are acknowledged.
+     * Sends the connects and keep-alives that are due. Keep-alives renew the session, unless its id is 0, and carry the
+     * request id up to which all requests are acknowledged.
      */
     int work(final long sessionId, final long ackedThrough)
     {
@@ -194,7 +190,7 @@ public final class Members
             }
             return 0;
         }
-        // At once: after a pause the session is about to expire, or has, and this client learns it by the answer.
+        // Immediately after connecting: the session may be about to expire, or the response reports that it has.
         final boolean isDue = sessionId != 0 && !member.isSessionTold ||
             pace.isKeepAliveDue(member.keepAliveSentNs, nowNs);
         if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
@@ -216,7 +212,7 @@ public final class Members
             pace.searchIntervalNs(nowNs - member.soughtSinceNs, leader != NOBODY) : pace.connectIntervalNs();
     }
 
-    /** Takes the state of a member, which says who leads. */
+    /** Handles a member's state, which names the leader. */
     void onMemberState(final int memberId, final MemberState state)
     {
         final KnownMember member = find(memberId);
@@ -269,7 +265,7 @@ public final class Members
         }
     }
 
-    /** The member is gone, or refuses this client: connect again. */
+    /** The member is unreachable or rejects this client, so it must be connected again. */
     private void lose(final KnownMember member)
     {
         member.isServing = false;
@@ -304,8 +300,8 @@ public final class Members
     }
 
     /**
-     * The leader at the newest ballot that a member has named; {@link #NOBODY} if none has. It may refuse this client,
-     * or be a member that this client does not know.
+     * The leader of the highest ballot that any member has reported; {@link #NOBODY} if there is none. It may reject
+     * this client, or be unknown to it.
      */
     public int newestLeader()
     {
@@ -317,28 +313,28 @@ public final class Members
         return newest == Ballot.NONE ? NOBODY : Ballot.memberId(newest);
     }
 
-    /** Whether messages get to a member's node. That does not mean that it replies. */
+    /** Whether messages reach a member's node. The member may still not reply. */
     public boolean isUp(final int memberId)
     {
         return find(memberId) != null && links.isUp(memberId);
     }
 
-    /** Whether a member has said that it serves no more clients. */
+    /** Whether a member has reported that it accepts no more clients. */
     public boolean isRefusing(final int memberId)
     {
         return find(memberId) != null && memberOf[memberId].isRefusing;
     }
 
-    /** Whether a member that has replied is of a release with named subscriptions. */
+    /** Whether a member that has replied supports named subscriptions. */
     boolean knowsPositions(final int memberId)
     {
         return memberOf[memberId].knowsPositions;
     }
 
     /**
-     * Why the leader cannot be asked for anything now.
+     * Why no request can be sent to the leader now.
      *
-     * @return a code of {@link Appender}; 0 if nothing hinders.
+     * @return a code of {@link Appender}; 0 if there is no obstacle.
      */
     public long obstacle()
     {
@@ -375,16 +371,16 @@ public final class Members
         }
     }
 
-    /** Whether a part of a long answer has come from a member of this client lately. */
+    /** Whether a member has recently sent a part of a long answer. */
     boolean hasSentPart(final int memberId, final long withinNs)
     {
         return nowNs - memberOf[memberId].partNs < withinNs;
     }
 
     /**
-     * The members that have not decided a command yet, as far as they have said.
+     * The serving members that, by their last report, have not decided a sequence.
      *
-     * @return as in {@link MemberSet}.
+     * @return a {@link MemberSet}.
      */
     long behind(final long sequence)
     {
@@ -401,9 +397,9 @@ public final class Members
     }
 
     /**
-     * The members that know no leader, as far as they have said. What is decided may not reach them.
+     * The members that, by their last report, know no leader. Decisions may not reach them.
      *
-     * @return as in {@link MemberSet}.
+     * @return a {@link MemberSet}.
      */
     long leaderless()
     {
@@ -451,11 +447,7 @@ public final class Members
         return ArrayUtil.UNKNOWN_INDEX;
     }
 
-    /**
-     * The greatest decided sequence that a member has told.
-     *
-     * @return 0 if there is none.
-     */
+    /** The highest decided sequence that any member has reported; 0 if there is none. */
     public long decidedSequence()
     {
         long greatest = 0;
@@ -466,31 +458,19 @@ public final class Members
         return greatest;
     }
 
-    /**
-     * The longest command that the leader takes, in bytes.
-     *
-     * @return as told by the last leader; 0 if none is known yet.
-     */
+    /** The longest command that the leader accepts, in bytes, as last reported; 0 before the first report. */
     public int maxCommandLength()
     {
         return maxCommandLength;
     }
 
-    /**
-     * Number of requests that may wait for their acknowledgement.
-     *
-     * @return as told by the last leader; 0 if none is known yet.
-     */
+    /** The leader's limit on unacknowledged requests, as last reported; 0 before the first report. */
     public int maxInFlight()
     {
         return maxInFlight;
     }
 
-    /**
-     * Whether the leader's journal is full.
-     *
-     * @return as last told by the leader.
-     */
+    /** Whether the leader last reported a full journal. */
     public boolean isJournalFull()
     {
         return isJournalFull;

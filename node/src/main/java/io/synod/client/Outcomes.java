@@ -5,12 +5,12 @@ import java.util.Arrays;
 
 import io.synod.Appender;
 
-/** The outcomes of the latest requests of a client. Takes memory as requests come, because many clients have few. */
+/** The outcomes of a client's latest requests. The table grows on demand, because many clients send few requests. */
 final class Outcomes
 {
     private static final int REMEMBERED = 1 << 14;
 
-    /** Its length is a power of two. Until it has the greatest, it has the outcomes of all requests. */
+    /** Its length is a power of two. It holds all outcomes until it reaches its maximum length, and is then a ring. */
     private long[] outcomes = new long[16];
 
     /**

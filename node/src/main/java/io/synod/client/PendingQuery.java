@@ -6,13 +6,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.transport.client.MachineReplies;
 
-/** A query of a client that has no answer yet. Used again for others when it is neither waiting nor due. */
+/** A client's unanswered query. The object is reused once it is neither waiting nor due. */
 final class PendingQuery
 {
-    /** The place of a query is a part of its nonce, so that an answer finds it without a search. */
+    /** The nonce includes the query's index, so that an answer finds its query without a search. */
     static final int PLACE_BITS = 12;
 
-    /** The memory of a longer one is not kept. */
+    /** Larger buffers are not kept for reuse. */
     private static final int SPARE_LENGTH = 256;
 
     final UnsafeBuffer text = new UnsafeBuffer(0, 0);
@@ -24,7 +24,7 @@ final class PendingQuery
     int sentTo;
     boolean isWaiting;
     boolean isDue;
-    /** Whether it was sent and can be answered now, so that its answer may need room soon. */
+    /** Whether it was sent and can be answered now, so that its answer may soon need buffer space. */
     boolean isUnderWay;
 
     PendingQuery(final int place)
@@ -32,7 +32,7 @@ final class PendingQuery
         this.place = place;
     }
 
-    /** Below 0, because members name a session in the same field, and its id is above. */
+    /** Negative, because members use the same field for session ids, which are positive. */
     long nonce()
     {
         return Long.MIN_VALUE | id << PLACE_BITS | place;
@@ -58,7 +58,7 @@ final class PendingQuery
         return leastSequence == MachineReplies.LATEST;
     }
 
-    /** Frees what only a long text needs. */
+    /** Frees the buffer of a long query. */
     void trim()
     {
         if (array.length > SPARE_LENGTH)

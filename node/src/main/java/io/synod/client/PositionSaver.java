@@ -8,26 +8,26 @@ import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
 
 /**
- * Saves the position of a named subscription at the leader, which replies where it is then. A position only moves
- * forward, so a request can be repeated. One thread; no sockets and no clock.
+ * Saves the position of a named subscription at the leader, which replies with the resulting position. A position only
+ * moves forward, so retries are safe. Single-threaded, with no sockets and no clock.
  */
 @Internal
 public final class PositionSaver
 {
-    /** In place of the next sequence: removes the name. */
+    /** Instead of a sequence: removes the name. */
     public static final long REMOVE = 0;
 
     private final ClientCore core;
     private SavedPosition saved;
     private long refusal;
 
-    /** Takes the place of any other request of {@link ClientCore#admin}. */
+    /** Its requests replace any other request of {@link ClientCore#admin}. */
     public PositionSaver(final ClientCore core)
     {
         this.core = core;
     }
 
-    /** Saves the next command that a subscription needs, in place of a position that is not saved yet. */
+    /** Saves the next sequence that a subscription needs, replacing any position that is not yet saved. */
     public void save(final String name, final long nextSequence)
     {
         refusal = 0;
@@ -39,7 +39,7 @@ public final class PositionSaver
     {
         if (!core.members.knowsPositions(core.members.newestLeader()))
         {
-            // It would not even reply.
+            // A leader of an older release would not even reply.
             refusal = Proposal.OLDER_MEMBER;
             core.admin().cancel();
         }
@@ -53,18 +53,18 @@ public final class PositionSaver
         {
             saved = reply.position();
         }
-        // A journal that is full now may have room later.
+        // Retry after other codes: a full journal may have space later.
         return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.OLDER_MEMBER ||
             refusal == Proposal.NOT_OWNER;
     }
 
-    /** Whether a position waits to be saved. None is saved in a cluster that has replaced the one it belongs to. */
+    /** Whether a position is waiting to be saved. None is saved once the cluster has been replaced. */
     public boolean isWaiting()
     {
         return core.admin().isWaiting() && !core.members.wasReplaced();
     }
 
-    /** The next command that the subscription needs, as the leader has last said; 0 before that. */
+    /** The saved position, as the leader last reported it; 0 before the first reply. */
     public long savedSequence()
     {
         return saved == null ? 0 : saved.nextSequence();

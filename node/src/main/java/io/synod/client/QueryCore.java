@@ -15,8 +15,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * The queries of a client to the state machine. Asks the leader, or any member if that will do, and again until there
- * is an answer: a query changes nothing. One thread; no sockets and no clock.
+ * A client's queries to the state machine. It sends each to the leader, or to any member if its consistency allows, and
+ * retries until there is an answer, which is safe because queries are read-only. Single-threaded, with no sockets and
+ * no clock.
  */
 @Internal
 public final class QueryCore
@@ -25,19 +26,19 @@ public final class QueryCore
 
     private static final long ALL = -1;
 
-    /** So many retry intervals after it was sent, a query is asked again though the member sends long answers. */
+    /** After this many retry intervals a query is resent, even if the member is busy sending long answers. */
     private static final int MAX_INTERVALS = 20;
 
     private final Members members;
     private final MemberLinks links;
     private final int nearest;
     private final long retryIntervalNs;
-    /** By their places. It grows to what was needed at once so far. */
+    /** Indexed by {@link PendingQuery#place}. Grows to the peak number of concurrent queries. */
     private final List<PendingQuery> queries = new ArrayList<>();
     private int waiting;
-    /** Queries that members have: for any of them, and for the leader. Those that wait for news hold up no reads. */
+    /** Queries in flight: to any member, and to the leader. Counted apart, so that long polls do not delay reads. */
     private final int[] underWay = new int[2];
-    /** To be sent to the leader, and to any member: those for one do not wait for the other. */
+    /** Unsent queries for the leader and for any member. Separate queues, so that neither blocks the other. */
     private final ArrayDeque<PendingQuery> forLeader = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> forReader = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> spare = new ArrayDeque<>();
@@ -45,18 +46,18 @@ public final class QueryCore
     private long lastId;
     private long knownChanges;
     private long sweptNs;
-    /** Members that serve this client again: they may have forgotten its queries. */
+    /** Members that have reconnected, and may have lost this client's queries. */
     private long returned = MemberSet.EMPTY;
     private int reader = Members.NOBODY;
     private long nowNs;
-    /** What the handler gets: ends where the answer does, and is empty after the call. */
+    /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private AnswerHandler handler;
 
     /**
      * Starts without queries.
      *
-     * @param nearest the member to ask if any will do; {@link Members#NOBODY} if all are alike.
+     * @param nearest the preferred member when any will do; {@link Members#NOBODY} for no preference.
      */
     QueryCore(final Members members, final MemberLinks links, final ClientTimes times, final int nearest)
     {
@@ -71,18 +72,18 @@ public final class QueryCore
         return waiting;
     }
 
-    /** As {@link io.synod.Querier#obstacle}. A full journal takes no commands, but queries. */
+    /** As {@link io.synod.Querier#obstacle}. A full journal blocks commands, but not queries. */
     public long obstacle()
     {
         return members.leader() == Members.NOBODY ? members.obstacle() : 0;
     }
 
     /**
-     * Takes a query, and sends it unless others wait.
+     * Adds a query, and sends it unless others are queued before it.
      *
      * @param leastSequence as {@link io.synod.Consistency#leastSequence}.
-     * @param buffer        with the text; copied.
-     * @return its number, or a code of {@link Appender}.
+     * @param buffer        holds the query, which is copied.
+     * @return the query id, or a code of {@link Appender}.
      */
     public long ask(final long leastSequence, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -159,7 +160,7 @@ public final class QueryCore
         return send(forLeader) + send(forReader);
     }
 
-    /** Another leader answers at once; others may have lost the query, or the answer. */
+    /** Queues the queries that must be resent: after a leader change, a reconnect or a timeout. */
     private void askAgain()
     {
         final boolean isLeaderNew = members.changes() != knownChanges;
@@ -184,16 +185,16 @@ public final class QueryCore
         }
         if (isAhead(query))
         {
-            // The member keeps the query until then.
+            // The member holds the query until it has that command, so do not time out.
             query.sentNs = nowNs;
         }
-        // While a member sends parts of long answers, the other answers wait behind them.
+        // While a member sends the parts of long answers, other answers are queued after them.
         final long waitedNs = nowNs - query.sentNs;
         return waitedNs >= retryIntervalNs &&
             (!members.hasSentPart(query.sentTo, retryIntervalNs) || waitedNs >= MAX_INTERVALS * retryIntervalNs);
     }
 
-    /** Whether it is for a command that does not exist yet, so that nobody can answer now. */
+    /** Whether the query needs a command that is not decided yet, so that no member can answer it now. */
     private boolean isAhead(final PendingQuery query)
     {
         return query.leastSequence > members.decidedSequence();
@@ -202,7 +203,7 @@ public final class QueryCore
     private int send(final ArrayDeque<PendingQuery> due)
     {
         int sent = 0;
-        // Whoever is refused may ask again at once: that query waits for the next turn.
+        // Bounded, because the handler of a rejected query may ask again immediately.
         for (int left = due.size(); left > 0 && !due.isEmpty() &&
             (!due.peek().isWaiting || hasRoomFor(due.peek()) && send(due.peek())); left--)
         {
@@ -251,7 +252,7 @@ public final class QueryCore
         return true;
     }
 
-    /** A member that has not answered may lack the command that the query needs, for long: ask another one. */
+    /** Retries on another member, because one that has not answered may lack the needed command for a long time. */
     private int reader(final PendingQuery query)
     {
         final int other = query.sentTo == Members.NOBODY ? Members.NOBODY :
@@ -268,14 +269,14 @@ public final class QueryCore
         final long leaderless = members.leaderless();
         if (reader == Members.NOBODY || !members.isServing(reader) || MemberSet.contains(leaderless, reader))
         {
-            // Whoever asks a member that is cut off from the others for news would wait as long as it is.
+            // Prefer a member with a leader: a long poll on a partitioned member waits until the partition heals.
             final int led = members.nextServing(reader, leaderless);
             reader = led == Members.NOBODY ? members.nextServing(reader, MemberSet.EMPTY) : led;
         }
         return reader;
     }
 
-    /** The machine has answered a query, or a member has refused it with a code of {@link MachineReplies}. */
+    /** Handles the answer to a query, or its rejection with a code of {@link MachineReplies}. */
     void onAnswer(
         final long nonce,
         final long result,
@@ -287,7 +288,7 @@ public final class QueryCore
         final PendingQuery query = place < queries.size() ? queries.get(place) : null;
         if (query == null || !query.isWaiting || query.nonce() != nonce)
         {
-            // It was answered before.
+            // Already answered.
             return;
         }
         if (result == MachineReplies.AGAIN)
@@ -311,7 +312,7 @@ public final class QueryCore
         }
     }
 
-    /** Answers were suddenly long, and so many that the member had no room for this one. */
+    /** Resends a query whose answer the member dropped, because unexpectedly long answers filled its buffer. */
     private void askAgain(final PendingQuery query)
     {
         lengths.add(MachineReplies.MAX_LENGTH);
@@ -322,20 +323,20 @@ public final class QueryCore
         }
     }
 
-    /** A member serves this client again: it may have forgotten its queries. */
+    /** Called when a member has reconnected, and may have lost this client's queries. */
     void onReturned(final int memberId)
     {
         returned = MemberSet.with(returned, memberId);
     }
 
-    /** Another cluster at the same addresses knows none of the queries. */
+    /** Called when a new cluster, which knows none of the queries, has replaced the old one. */
     void onClusterReplaced()
     {
         returned = ALL;
         refuseThoseForCommands();
     }
 
-    /** The new cluster may never have the commands that they wait for, or others by the same sequences. */
+    /** Fails the queries that wait for a sequence, which the new cluster may lack or have used for another command. */
     private void refuseThoseForCommands()
     {
         for (final PendingQuery query : List.copyOf(queries))

@@ -4,9 +4,9 @@ package io.synod.client;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * How long the answers of a state machine are. A client has fewer requests under way when they are long, so that
- * members can keep the answers until it has them, and so that it has room for them itself. It begins as if all were of
- * the greatest length. After some dozens of short ones there is no limit any more.
+ * Estimates the length of the state machine's answers, and limits the requests in flight when they are long. This keeps
+ * the answers within what members retain and the client can buffer. The estimate starts at the maximum length, and a
+ * few dozen short answers lift the limit.
  */
 final class ReplyLengths
 {
@@ -22,15 +22,17 @@ final class ReplyLengths
     }
 
     /**
-     * Has half of what members keep for a session, and of what they keep for a client that does not read. They have
-     * room for so long a short answer to each request that a session may have in flight.
+     * The budget is half of what members retain for a session, and half of what they queue for a client. Members have
+     * space for a short answer to every request that a session may have in flight.
      */
     static ReplyLengths ofCommands()
     {
         return new ReplyLengths(8 << 20, MachineReplies.MAX_PART_LENGTH);
     }
 
-    /** Has the rest: if an answer to a command finds none, the state machine waits. */
+    /**
+     * The budget is the rest of the member's queue. If that overflowed for a command, the state machine would stall.
+     */
     static ReplyLengths ofQueries()
     {
         return new ReplyLengths(7 << 20, 1 << 10);
@@ -41,7 +43,7 @@ final class ReplyLengths
         expected = Math.max(Math.max(length, shortLength), expected - (expected >> 4));
     }
 
-    /** The most requests that may be without an answer. */
+    /** The maximum number of unanswered requests. */
     int limit()
     {
         return expected == shortLength ? Integer.MAX_VALUE : room / expected;

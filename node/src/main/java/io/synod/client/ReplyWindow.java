@@ -5,8 +5,9 @@ import io.synod.AckHandler;
 import io.synod.transport.client.RequestOutbox;
 
 /**
- * Which requests have the answer of the state machine, for an appender that waits for each. A new leader is asked at
- * once for those that may be lost, and any leader again if none comes. Request ids count over all sessions.
+ * Tracks which requests have received the state machine's answer, for an appender that wants every answer. A new leader
+ * is asked immediately for answers that may be lost, and any leader is asked again after a timeout. Request ids are
+ * continuous across sessions.
  */
 final class ReplyWindow
 {
@@ -16,21 +17,21 @@ final class ReplyWindow
     /** Empty if answers are not wanted. */
     private boolean[] isAnswered = {};
     private final long retryIntervalNs;
-    /** All requests up to this one have their answer, or will have none. */
+    /** All requests up to this one have their answer, or will never get one. */
     private long through;
     private boolean isWanted;
-    /** The last request whose answer is waited for. */
+    /** The last request whose answer is awaited. */
     private long expected;
     private long askedSession;
     private long askedChanges;
     private long progressNs;
 
     /**
-     * No request yet.
+     * Creates an empty window.
      *
-     * @param maxRequests     the most that may be without an answer, a power of two.
-     * @param retryIntervalNs time after which missing answers are asked for again.
-     * @param sender          is told how far answers have come.
+     * @param maxRequests     the maximum number of unanswered requests; a power of two.
+     * @param retryIntervalNs the time after which missing answers are requested again.
+     * @param sender          is notified of the progress of answers.
      */
     ReplyWindow(final int maxRequests, final long retryIntervalNs, final RequestSender sender)
     {
@@ -39,7 +40,7 @@ final class ReplyWindow
         this.retryIntervalNs = retryIntervalNs;
     }
 
-    /** Answers to requests behind this one may be waited for from now on. */
+    /** Starts tracking answers, for the requests after this one. */
     void want(final long lastRequest)
     {
         if (!isWanted)
@@ -51,7 +52,7 @@ final class ReplyWindow
         }
     }
 
-    /** The next request waits for its answer. */
+    /** Marks a new request as awaiting its answer. */
     void expect(final long requestId)
     {
         expected = requestId;
@@ -79,8 +80,8 @@ final class ReplyWindow
     }
 
     /**
-     * A request has its answer, or will never have one, or nobody waits for it. False if that was so already, or
-     * answers are not wanted.
+     * Marks a request as done: its answer has arrived, is lost, or is not awaited. Returns false if it was already
+     * done, or answers are not wanted.
      */
     boolean take(final long requestId, final long nowNs)
     {
@@ -89,7 +90,7 @@ final class ReplyWindow
             return false;
         }
         isAnswered[indexOf(requestId)] = true;
-        // Only the oldest one counts: others may come for ever while it is lost.
+        // Only the oldest request counts as progress: later answers may keep arriving while its answer is lost.
         if (requestId == through + 1)
         {
             progressNs = nowNs;
@@ -110,7 +111,7 @@ final class ReplyWindow
         return take(requestId, nowNs);
     }
 
-    /** Members no longer have the answers up to a request. */
+    /** Reports the missing answers up to a request as lost, because members no longer have them. */
     void lose(final long lastRequest, final AckHandler handler, final long nowNs)
     {
         final long last = isWanted ? lastRequest : 0;
@@ -123,7 +124,7 @@ final class ReplyWindow
         }
     }
 
-    /** A part of a long answer has come. Until the rest is there, nothing is asked for again. */
+    /** A part of a long answer counts as progress, so that the answer is not requested again meanwhile. */
     void onPart(final long nowNs)
     {
         progressNs = nowNs;
@@ -135,9 +136,9 @@ final class ReplyWindow
     }
 
     /**
-     * Asks the leader for answers if it does not know yet that this client wants each, or if some are overdue.
+     * Asks the leader for answers, if it does not yet know that this client wants all of them, or if some are overdue.
      *
-     * @param ackedThrough last request that is acknowledged, with all before it.
+     * @param ackedThrough the request up to which all are acknowledged.
      */
     int ask(
         final RequestOutbox leader,

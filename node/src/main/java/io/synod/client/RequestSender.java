@@ -4,9 +4,9 @@ package io.synod.client;
 import io.synod.transport.client.RequestOutbox;
 
 /**
- * Sends the requests of a window to the leader, in order, with several short ones in a frame, and goes back when some
- * may be lost. Request ids count over all sessions of a client; numbers in a session begin at 1. {@code sessionBase} is
- * the difference. One thread.
+ * Sends a window's requests to the leader in order, batching short ones, and rewinds when some may be lost. Request ids
+ * are continuous across a client's sessions, while the numbers in each session start at 1; {@code sessionBase} is the
+ * difference. Single-threaded.
  */
 final class RequestSender
 {
@@ -26,14 +26,14 @@ final class RequestSender
     private long progressNs;
     /** The link's {@link MemberLinks#maxWholeLength} when sending last began at the oldest request. */
     private int wholeLength;
-    /** All requests up to this one have the answer of the state machine; no limit if nobody waits for answers. */
+    /** All requests up to this one have their answer. Effectively infinite if no answers are awaited. */
     private long answeredThrough = Long.MAX_VALUE - 1;
-    /** The most requests that may be without an answer. */
+    /** The maximum number of unanswered requests. */
     private int maxUnanswered = Integer.MAX_VALUE;
 
     /**
-     * No frame is sent while so many bytes are in flight. A named log drops what it has no capacity for, so its limit
-     * shrinks at each loss and grows with each acknowledgement, as TCP's window does. Log 0 has none.
+     * No frame is sent while this many bytes are in flight. A named log drops what it has no capacity for, so its limit
+     * shrinks on each loss and grows with each acknowledgement, like TCP's window. Log 0 has no limit.
      */
     private long byteLimit = Integer.MAX_VALUE;
 
@@ -47,7 +47,7 @@ final class RequestSender
         allowance = new RetryAllowance(retryIntervalNs);
     }
 
-    /** Sends the waiting requests in a new session, from the oldest on. */
+    /** Starts a new session, in which the waiting requests are sent from the oldest. */
     void begin(final long newSessionId, final long nowNs)
     {
         sessionId = newSessionId;
@@ -81,7 +81,7 @@ final class RequestSender
         return Math.max(1, requestId - sessionBase);
     }
 
-    /** Number in the session of the last request up to which all have their outcome, and the answer if it is wanted. */
+    /** The session's number up to which all requests have their outcome, and their answer if it is wanted. */
     long ackedThrough()
     {
         return Math.max(0, Math.min(window.firstRequestId() - 1, answeredThrough) - sessionBase);
@@ -120,7 +120,7 @@ final class RequestSender
         sentThrough = sessionBase;
     }
 
-    /** Goes on sending from this request. */
+    /** Resumes sending at this request. */
     void rewind(final long requestId, final long nowNs)
     {
         allowance.onResend();
@@ -128,7 +128,7 @@ final class RequestSender
         progressNs = nowNs;
     }
 
-    /** Goes back to the oldest request if none was acknowledged for the retry interval and the allowance. */
+    /** Rewinds to the oldest request if nothing was acknowledged within the retry interval plus the allowance. */
     void retry(final long nowNs)
     {
         if (allowance.awaitsDelivery() && links.isDelivered(members.leader()))
@@ -162,7 +162,7 @@ final class RequestSender
         return window.batchLength(window.firstRequestId(), (int)(nextToSend - window.firstRequestId()));
     }
 
-    /** The leader lacks the request with this number in the session: goes back to it if later ones were sent. */
+    /** The leader expects this number in the session next. Rewinds to it if later ones were sent. */
     void onExpected(final long numberInSession, final long nowNs)
     {
         final long expected = Math.max(requestId(numberInSession), window.firstRequestId());
@@ -181,7 +181,7 @@ final class RequestSender
     }
 
     /**
-     * Sends all requests that the leader has room for.
+     * Sends as many requests as the leader's limits allow.
      *
      * @param maxCommandLength the leader's limit in bytes; sending stops before a longer request.
      * @param nowNs            monotonic time in nanoseconds.
@@ -213,7 +213,7 @@ final class RequestSender
         {
             return false;
         }
-        // A member keeps answers for so many requests.
+        // Members retain sequences and answers only for a limited number of requests.
         final long oldest = Math.min(window.firstRequestId(), answeredThrough + 1);
         final long limit = Math.min(
             window.nextRequestId(), oldest + Math.min(members.maxInFlight(), maxUnanswered));

@@ -12,14 +12,15 @@ import io.synod.OrderedLog;
 import io.synod.protocol.CommandList;
 
 /**
- * The requests that are not acknowledged yet, with their bytes, oldest first. Its memory grows to what was needed at
- * once so far, because many clients have few and short requests.
+ * The unacknowledged requests and their bytes, oldest first. Memory grows on demand, because many clients have only a
+ * few short requests.
+ *
  * <pre>
  *    firstRequestId                      nextRequestId
  *    v                                   v
  *    [ request | request | ... | request | free
  * </pre>
- * Each request has its length before it, so that adjacent requests can be sent as a batch without copying.
+ * Each request is preceded by its length, so that adjacent requests can be sent as a batch without copying.
  */
 final class RequestWindow
 {
@@ -31,7 +32,7 @@ final class RequestWindow
 
     private final int maxRequests;
     private final int maxBytes;
-    /** The atomic appends, each of several requests: their number by the first one's id. */
+    /** The atomic appends: the number of requests in each, by the id of its first request. */
     private final TreeMap<Long, Integer> groups = new TreeMap<>();
     private int requestMask;
     private int byteMask;
@@ -72,8 +73,7 @@ final class RequestWindow
         }
         if (isEmpty())
         {
-            // Begin at the start again: a long request might not fit between the present position and the end, and
-            // never would.
+            // Restart at position 0. Otherwise a long request might never fit, on either side of the current position.
             headPosition = 0;
             tailPosition = 0;
         }
@@ -106,7 +106,7 @@ final class RequestWindow
                 return 0;
             }
         }
-        // One request with the length of the list takes the space, which is then divided.
+        // Add the whole list as one request to claim the space, and then split it.
         final long firstId = add(list, offset + HEAD_LENGTH, length - HEAD_LENGTH);
         if (firstId == 0)
         {
@@ -181,7 +181,7 @@ final class RequestWindow
         return true;
     }
 
-    /** Takes more memory, and moves the requests to its start, one behind the other. */
+    /** Allocates a larger ring, and packs the requests at its start. */
     private boolean grow(final int length)
     {
         long used = 0;
@@ -251,18 +251,18 @@ final class RequestWindow
     }
 
     /**
-     * Number of requests that can be sent together.
+     * The number of requests that can be sent as one batch.
      *
-     * @param requestId        id of the first one.
-     * @param limit            id of a request, exclusive.
-     * @param maxCommandLength limit of each in bytes; the first must be within it.
-     * @param maxLength        limit of all together in bytes; a single request may be longer.
+     * @param requestId        the id of the first request.
+     * @param limit            a request id, exclusive.
+     * @param maxCommandLength the limit for each request in bytes; the first must be within it.
+     * @param maxLength        the limit for the batch in bytes; a single request may be longer.
      * @return at least 1.
      */
     int batchSize(final long requestId, final long limit, final int maxCommandLength, final int maxLength)
     {
         final long from = positions[(int)requestId & requestMask];
-        // A batch must be in one piece, so it cannot go on from the end of the ring to its start.
+        // A batch must be contiguous, so it cannot wrap around the end of the ring.
         final long end = Math.min(from + maxLength, (from | byteMask) + 1);
         long next = requestId + 1;
         while (next < limit && length(next) <= maxCommandLength && end(next) <= end)
@@ -283,7 +283,7 @@ final class RequestWindow
         return positions[(int)requestId & requestMask] + HEAD_LENGTH + length(requestId);
     }
 
-    /** Whether the requests from this one on have so many bytes together. */
+    /** Whether the requests from this one on total at least this many bytes. */
     boolean holds(final long requestId, final int length)
     {
         return tailPosition - positions[(int)requestId & requestMask] >= length;

@@ -43,7 +43,7 @@ final class RetryAllowance
         }
     }
 
-    /** Whether {@link #onDelivered} would be of use. */
+    /** Whether a call of {@link #onDelivered} would improve the estimate. */
     boolean awaitsDelivery()
     {
         return !hasSample && !hasTimedOut && timedId != 0 && deliveryNsPerByte == 0;
@@ -72,7 +72,7 @@ final class RetryAllowance
         }
     }
 
-    /** Requests are sent again, for whatever reason: an acknowledgement may be for either copy. */
+    /** Cancels the timing when requests are resent, because an acknowledgement may be for either copy. */
     void onResend()
     {
         timedId = 0;

@@ -5,7 +5,7 @@ import io.synod.Appender;
 import io.synod.protocol.Proposal;
 import io.synod.transport.client.RequestOutbox;
 
-/** The request of a client to open or close its session, sent to the leader until it is answered. */
+/** A client's request to open or close its session, resent to the leader until it is answered. */
 final class SessionRequest
 {
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -66,10 +66,10 @@ final class SessionRequest
     }
 
     /**
-     * Takes the answer of a leader.
+     * Handles a leader's response.
      *
-     * @param repliedNonce number of the request that it answers.
-     * @param result        a session id, or a code of {@link Proposal}.
+     * @param repliedNonce the nonce of the request that it responds to.
+     * @param result       a session id, or a code of {@link Proposal}.
      * @return true if the session is open and belongs to this client.
      */
     boolean onAnswer(final long repliedNonce, final long result)

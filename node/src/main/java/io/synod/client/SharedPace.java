@@ -2,21 +2,21 @@
 package io.synod.client;
 
 /**
- * How often a client speaks to a member without need. If many clients share the way to the members, each does so less
- * often, so that thousands of idle ones cost the members little.
+ * The intervals of a client's keep-alives and connection attempts. They grow with the number of clients that share the
+ * channels, so that thousands of idle clients cost the members little.
  */
 final class SharedPace
 {
     /**
-     * Mean time between two keep-alives to a member of all clients that share the way to it. With up to 800 of them
-     * each keeps to its own interval.
+     * The mean time between keep-alives to a member, over all clients that share the channels. Up to 800 clients keep
+     * their configured interval.
      */
     private static final long SHARED_INTERVAL_NS = 250_000L;
 
-    /** Of a hash of the time (Knuth, "The Art of Computer Programming", 6.4). */
+    /** The multiplier for hashing the time (Knuth, "The Art of Computer Programming", 6.4). */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    /** The same for named logs, where each keep-alive makes the member visit another log. */
+    /** The shared interval for named logs, where each keep-alive makes the member visit another log. */
     private static final long NAMED_INTERVAL_NS = 4_000_000L;
 
     private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
@@ -24,7 +24,7 @@ final class SharedPace
     private final MemberLinks links;
     private final ClientTimes times;
     private final long sharedIntervalNs;
-    /** As a member has said; 0 before. */
+    /** As reported by a member; 0 until then. */
     private long sessionTimeoutNs;
 
     SharedPace(final MemberLinks links, final ClientTimes times)
@@ -70,13 +70,13 @@ final class SharedPace
             Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 
-    /** A member that got a keep-alive answers, so its silence counts from then on. */
+    /** Extended like the keep-alive interval, because an idle member sends only responses to keep-alives. */
     long memberTimeoutNs()
     {
         return times.memberTimeoutNs() + addedNs();
     }
 
-    /** The time from which the next interval counts: clients that connect together do not go on together. */
+    /** The start of the next interval, with jitter, so that clients that connect together drift apart. */
     long keepAliveSentNs(final long nowNs)
     {
         return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (addedNs() / 2 + 1);

@@ -10,10 +10,10 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.StartFound;
 
 /**
- * Asks the members where a subscription starts. One thread; no sockets and no clock.
+ * Asks the members where a subscription starts. Single-threaded, with no sockets and no clock.
  * <p>
  * Members before 0.1.0 drop the request, and have the same schema version as later ones. So each request is followed by
- * one for the status, on the same stream. A member that keeps answering only the second one is too old.
+ * a status request on the same stream. A member that keeps answering only the status request is too old.
  */
 @Internal
 public final class StartFinder
@@ -29,7 +29,7 @@ public final class StartFinder
     private boolean isAnyTooOld;
     private long firstResultNs;
 
-    /** Takes the place of any other request of {@link ClientCore#admin}. */
+    /** Its requests replace any other request of {@link ClientCore#admin}. */
     public StartFinder(final ClientCore core)
     {
         this.core = core;

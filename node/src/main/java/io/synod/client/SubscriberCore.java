@@ -13,8 +13,8 @@ import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SubscriptionCredit;
 
 /**
- * The subscription of a client. It reads the log from one member. If that is silent or falls behind, it goes on with
- * the next member from the same place, as it does if that has truncated the next command. One thread; no sockets and no
+ * A client's subscription, which reads the log from one member. If that member is silent, lags or has truncated the
+ * next command, the subscription continues at the same position on another. Single-threaded, with no sockets and no
  * clock.
  */
 @Internal
@@ -35,7 +35,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long heardNs;
     private long movedNs;
     private int room;
-    /** Of the present attempt, as {@link SubscriptionCredit} counts: what was handled, and what the member may send. */
+    /** For the current attempt, in {@link SubscriptionCredit} bytes: the amount handled, and the member's limit. */
     private long spent;
     private long byteLimit;
     /** 0 unless the next command is truncated on all members. */
@@ -45,9 +45,9 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long unwantedId;
 
     /**
-     * Starts before a command.
+     * Creates a subscription.
      *
-     * @param fromSequence first command to read, at least 1.
+     * @param fromSequence the first command to read; at least 1.
      * @param preferred    the member to ask first.
      */
     public SubscriberCore(
@@ -65,10 +65,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Sets the time and the limit. Call this before messages of members are handed to this inbox.
+     * Sets the time and the limit. Call this before passing members' messages to this inbox.
      *
      * @param now   monotonic time in nanoseconds.
-     * @param limit the most commands to hand over until the next call.
+     * @param limit the maximum number of commands to deliver until the next call.
      */
     public void onTime(final long now, final int limit)
     {
@@ -77,7 +77,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         members.onTime(now);
     }
 
-    /** Hands over no further command until the next {@link #onTime}. */
+    /** Delivers no more commands until the next {@link #onTime}. */
     public void pause()
     {
         room = 0;
@@ -113,8 +113,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Whether the cluster was replaced by another one at the same addresses. Then the subscription has ended, because
-     * that log may have other commands from some sequence on.
+     * Whether a new cluster at the same addresses has replaced the old one. This ends the subscription, because the new
+     * log may diverge from the old.
      */
     public boolean isReplaced()
     {
@@ -217,7 +217,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         heardNs = nowNs;
         if (part.firstSequence() > nextSequence)
         {
-            // Commands were lost on the way: subscribe again from the next one.
+            // Commands were lost in transit, so subscribe again from the next one.
             isSubscribed = false;
             return true;
         }
@@ -227,7 +227,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return isTaken;
     }
 
-    /** Whether a message belongs to the present attempt. If not, the member is told to close the earlier one. */
+    /** Whether a message belongs to the current attempt. If not, its subscription is closed on the member. */
     private boolean checkWanted(final int memberId, final long subscription)
     {
         final boolean isNow = memberId == serving && subscription == subscriptionId;
@@ -240,8 +240,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Commands of an earlier attempt come before those of the present one. They count as a sign of life: to give up now
-     * would only start one more attempt.
+     * Commands of an earlier attempt arrive before those of the current one. They count as progress, because giving up
+     * now would only start another attempt.
      */
     private void onUnwantedCommands(final int memberId)
     {
@@ -278,7 +278,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     {
         if (room <= 0)
         {
-            // The reader is behind, not the member.
+            // The reader is lagging, not the member.
             movedNs = nowNs;
         }
         cursor.wrap(buffer, offset, length, part.firstSequence()).skipTo(nextSequence);

@@ -5,8 +5,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 
 /**
- * Where the members' logs begin, as far as they have told a subscriber. Each member truncates its own log, so another
- * one may still have a command that is gone from the first.
+ * Where the members' logs start, as reported to a subscriber. Members truncate independently, so a command that is gone
+ * from one may still exist on another.
  */
 final class Truncations
 {
@@ -14,7 +14,7 @@ final class Truncations
     private final long memberTimeoutNs;
     private final long[] firstSequences = new long[Ballot.MAX_MEMBER_ID + 1];
     private long told = MemberSet.EMPTY;
-    /** Since when only members that have truncated the wanted command serve this client. */
+    /** Since when all members that serve this client have lacked the wanted command. */
     private long waitingSinceNs;
 
     Truncations(final Members members, final long memberTimeoutNs)
@@ -23,7 +23,7 @@ final class Truncations
         this.memberTimeoutNs = memberTimeoutNs;
     }
 
-    /** A member says that its log begins with another command than the wanted one. */
+    /** Called when a member reports that its log starts after the wanted command. */
     void onTruncated(final int memberId, final long firstSequence, final long nowNs)
     {
         firstSequences[memberId] = firstSequence;
@@ -32,8 +32,8 @@ final class Truncations
     }
 
     /**
-     * The members that cannot serve a command: those that have truncated it, and then also those that have not got so
-     * far. Else a client could wait for ever for a member that is cut off from the others.
+     * The members that cannot serve a command: those that have truncated it and, if there are any, those that have not
+     * reached it. Otherwise a client could wait forever for a partitioned member.
      */
     long membersWithout(final long sequence)
     {

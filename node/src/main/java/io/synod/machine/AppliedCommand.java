@@ -8,8 +8,8 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.feed.BatchCursor;
 
 /**
- * The command that a state machine gets: the one that a cursor is at. Its buffer ends where the command does, and is
- * empty after the call: a machine that reads on would come to another state on each member, so it fails at once.
+ * The command passed to a state machine: a view of the cursor's current command. Its buffer ends with the command, and
+ * is emptied after the call. A machine that reads beyond it would diverge between members, so it fails at once.
  */
 final class AppliedCommand implements ReplicatedStateMachine.Command
 {
@@ -22,7 +22,7 @@ final class AppliedCommand implements ReplicatedStateMachine.Command
         this.batch = batch;
     }
 
-    /** At this replicated time. */
+    /** Points this view at the cursor's command, with a replicated time. */
     AppliedCommand at(final long newTimeNs)
     {
         timeNs = newTimeNs;

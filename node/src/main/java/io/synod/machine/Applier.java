@@ -21,8 +21,8 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * Hands the decided log to a state machine, entry by entry, as long as there is room for its replies. The time comes
- * from the entries, so there is no clock. One thread at a time.
+ * Applies the decided log to a state machine, entry by entry, while there is space for its replies. Time comes from the
+ * entries, so there is no clock. One thread at a time may use it.
  */
 public final class Applier
 {
@@ -43,19 +43,19 @@ public final class Applier
     private final ShortWork shortWork;
     private long nextSlot = Slot.FIRST;
     private long timeNs;
-    /** The last slot at whose time due timers were called. */
+    /** The last slot for which due timers were fired. */
     private long timedSlot = Slot.NONE;
-    /** No entry behind this slot is applied. */
+    /** No entry after this slot is applied. */
     private long stopSlot = Long.MAX_VALUE;
-    /** False from the time when the machine begins to restore a snapshot until it has succeeded. */
+    /** False from the start of a snapshot restore until it has succeeded. */
     private boolean isStateWhole = true;
     private boolean isApplying;
     private boolean isAnswered;
     private long machineDigest;
 
     /**
-     * Digest of all skipped commands and timers. It is a part of each digest, so that members notice different skip
-     * lists.
+     * The digest of all skipped commands and timers. It is mixed into each digest, so that members detect differing
+     * skip lists.
      */
     private long skippedDigest;
 
@@ -84,7 +84,7 @@ public final class Applier
         machine.onStart(timers);
     }
 
-    /** Applies up to {@code entryLimit} decided entries, and none behind the slot of {@link #stopAfter}. */
+    /** Applies up to {@code entryLimit} decided entries, but none after the slot of {@link #stopAfter}. */
     public int work(final long decidedThrough, final int entryLimit)
     {
         Verify.that(isStateWhole, "no snapshot could be restored: another one must be, before commands are applied");
@@ -104,8 +104,8 @@ public final class Applier
     }
 
     /**
-     * Whether {@link #work} would apply the next entry within microseconds. False also if there is no further entry, or
-     * the machine does not say so.
+     * Whether {@link #work} would apply the next entry within microseconds. False if there is no next entry, or the
+     * machine does not declare it short.
      */
     public boolean isShort(final long decidedThrough)
     {
@@ -113,14 +113,17 @@ public final class Applier
             shortWork.isShortEntry(nextSlot, timers.nextDeadlineNs());
     }
 
-    /** False if there is no room for replies. The entry is read again later, and applied from the next command on. */
+    /**
+     * Returns false if there is no space for replies. The entry is then read again later, and resumed at the next
+     * command.
+     */
     private boolean apply()
     {
         timeNs = entry.timeNs();
         if (timedSlot != nextSlot)
         {
-            // Only once for each entry. Timers set by a command of this entry are called at the next entry on every
-            // member, also if this one had to wait for room within the entry.
+            // Only once per entry. Timers set by this entry's commands must fire at the next entry on every member,
+            // even if this member was interrupted by back pressure within the entry.
             timedSlot = nextSlot;
             if (entry.kind() == EntryKind.RESTORED)
             {
@@ -179,7 +182,7 @@ public final class Applier
         }
     }
 
-    /** A client that has asked for answers gets each, also those of commands from before this member led. */
+    /** A client that has asked for answers gets all of them, including those from before this member led. */
     private void tell(final DirectBuffer buffer, final int offset, final int length)
     {
         final long session = batch.sessionId();
@@ -215,7 +218,7 @@ public final class Applier
         }
     }
 
-    /** Before the timers that have become due since the backup: they may give out numbers too. */
+    /** Runs before the timers that have become due since the backup, because those may issue numbers too. */
     private void applyRestored()
     {
         try
@@ -249,7 +252,7 @@ public final class Applier
         }
     }
 
-    /** To skip a command does not help if the state as a whole has outgrown the heap. */
+    /** Skipping a command does not help if the whole state has outgrown the heap. */
     private static String memoryAdvice(final Throwable thrown)
     {
         return thrown instanceof OutOfMemoryError ?
@@ -279,8 +282,8 @@ public final class Applier
     }
 
     /**
-     * Makes {@link #work} stop behind a slot, for {@link #takeSnapshot}. If it is farther already, it stops as soon as
-     * it is between two entries. {@link Long#MAX_VALUE} lets it go on without a snapshot.
+     * Makes {@link #work} stop after a slot, for {@link #takeSnapshot}. If it is already past that slot, it stops at
+     * the next entry boundary. {@link Long#MAX_VALUE} lets it continue without a snapshot.
      */
     public void stopAfter(final long slot)
     {
@@ -298,9 +301,9 @@ public final class Applier
     }
 
     /**
-     * Takes a snapshot behind the last slot that was applied. Call it when {@link #isStopped} is true; then
-     * {@link #work} goes on. What the machine throws does no harm here, and comes out of {@link HostedState#writeTo}.
-     * Any thread may write and close the result, which is null if the machine takes no snapshots.
+     * Takes a snapshot at the last applied slot, and lets {@link #work} continue. Call it when {@link #isStopped} is
+     * true. An exception from the machine is deferred to {@link HostedState#writeTo}. Any thread may write and close
+     * the result, which is null if the machine does not support snapshots.
      */
     public HostedState takeSnapshot()
     {
@@ -313,12 +316,12 @@ public final class Applier
     }
 
     /**
-     * Replaces the whole state by that of a snapshot, and goes on behind its slot. Cancels {@link #stopAfter}. The
-     * stream holds what {@link HostedState#writeTo} has written and nothing more; it is not closed.
+     * Replaces the whole state with a snapshot's, and resumes after its slot. Cancels {@link #stopAfter}. The stream
+     * must hold exactly what {@link HostedState#writeTo} wrote; it is not closed.
      *
-     * @throws IOException if {@code in} throws it, or does not begin as a snapshot does.
-     * @throws StateMachineFault if the machine throws anything, or does not read all. After either exception another
-     *         snapshot may be restored; see {@link #isStateWhole}.
+     * @throws IOException if {@code in} throws it, or does not start like a snapshot.
+     * @throws StateMachineFault if the machine throws anything, or leaves data unread. After either exception another
+     *     snapshot may be restored; see {@link #isStateWhole}.
      */
     public void restore(final InputStream in) throws IOException
     {
@@ -339,8 +342,8 @@ public final class Applier
     }
 
     /**
-     * Whether {@link #work} may be called. False after {@link #restore} has failed when the machine may have replaced a
-     * part of its state: then another snapshot must be restored.
+     * Whether {@link #work} may be called. False after a failed {@link #restore} that may have replaced part of the
+     * state; another snapshot must then be restored.
      */
     public boolean isStateWhole()
     {
@@ -357,7 +360,7 @@ public final class Applier
         }
         catch (final OutOfMemoryError ex)
         {
-            // There is nothing to mend in the machine.
+            // Not a bug in the state machine.
             throw ex;
         }
         catch (final Throwable ex)

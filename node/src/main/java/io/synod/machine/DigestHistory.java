@@ -4,8 +4,8 @@ package io.synod.machine;
 import java.util.Arrays;
 
 /**
- * The digests of the state after each of the latest commands, which members compare. Those of commands that came with a
- * snapshot are not known. One thread at a time.
+ * The state's digest after each of the latest commands, for comparison between members. There are none for the commands
+ * that a restored snapshot covers. One thread at a time may use it.
  */
 public final class DigestHistory
 {
@@ -66,7 +66,7 @@ public final class DigestHistory
         lastSequence = sequence;
     }
 
-    /** Sequence of the last command whose changes came with a snapshot; 0 if all commands were applied here. */
+    /** The last sequence that a restored snapshot covers; 0 if all commands were applied here. */
     public long restoredThrough()
     {
         return restoredThrough;
@@ -78,7 +78,7 @@ public final class DigestHistory
         return lastSequence;
     }
 
-    /** Whether the digest after a command is here: not if it is yet to be applied, too old, or came with a snapshot. */
+    /** Whether the digest after a command is known: not if it is unapplied, too old, or covered by a snapshot. */
     public boolean has(final long sequence)
     {
         return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - capacity;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import io.synod.protocol.Ballot;
 
 /**
- * Compares the digests of members. Finds the first command after which they differ, and the member that differs from a
- * majority: that one has to stop. One thread.
+ * Compares members' digests. It finds the first command after which they differ, and the member that differs from a
+ * majority, which must stop. Single-threaded.
  */
 public final class DigestJudge
 {
@@ -70,7 +70,7 @@ public final class DigestJudge
         this.memberCount = memberCount;
     }
 
-    /** Members have come or gone. */
+    /** Called when the membership changes. */
     public void memberCount(final int count)
     {
         memberCount = count;
@@ -97,7 +97,7 @@ public final class DigestJudge
     {
         if (suspectSequence <= own.restoredThrough())
         {
-            // The state that was suspect has been replaced by that of a snapshot.
+            // A snapshot has replaced the suspect state.
             suspectSequence = NONE;
         }
         for (final PeerDigests told : digestsOfPeer)
@@ -116,13 +116,13 @@ public final class DigestJudge
         {
             return diverged;
         }
-        // Members tell each digest once. This one may have missed some of the suspect command, for instance while it
-        // started, and then finds no majority there. States that have diverged differ after later commands too.
+        // Members send each digest once. This member may have missed some for the suspect command, for example during
+        // startup, and then finds no majority there. Diverged states also differ after later commands.
         final long later = lastToldByMajority();
         return later > suspectSequence && own.has(later) ? findDiverged(later) : NONE;
     }
 
-    /** The last command for which as many peers as make a majority may have told their digests. */
+    /** The last command for which a majority may have sent digests. */
     private long lastToldByMajority()
     {
         final long[] last = new long[digestsOfPeer.length];

@@ -11,18 +11,19 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What an {@link Applier} itself knows behind a slot, beside the state of the machine. It is written before that state:
- * two ints for format and version, the five longs, the number of timers, id and deadline of each, the length of the
- * answers, and these; all big-endian but for the answers. Version 1 had no answers. Version 3 is used only if one of
- * them is longer than members of earlier releases can give to a client: these then refuse the snapshot with a word.
+ * The {@link Applier}'s own state at a slot, which a snapshot stores before the state machine's.
+ * <p>
+ * The layout is: two ints for format and version, the five longs, the number of timers, each timer's id and deadline,
+ * the length of the answers, and the answers. All but the answers are big-endian. Version 1 had no answers. Version 3
+ * is written only if an answer is too long for earlier releases, which then reject the snapshot with an error.
  *
- * @param appliedThrough last slot that is applied.
- * @param lastSequence   sequence of the last command up to there.
- * @param timeNs         replicated time of that slot.
- * @param machineDigest  digest of the machine after the last command that it got.
- * @param skippedDigest  digest of all commands and timers that it did not get.
- * @param timers         as {@link ReplicatedTimers#copy} gives them.
- * @param answers        as {@link KeptReplies#copy} gives them; empty for none.
+ * @param appliedThrough the last applied slot.
+ * @param lastSequence   the last applied sequence.
+ * @param timeNs         the replicated time of that slot.
+ * @param machineDigest  the machine's digest after the last command that it applied.
+ * @param skippedDigest  the digest of all skipped commands and timers.
+ * @param timers         from {@link ReplicatedTimers#copy}.
+ * @param answers        from {@link KeptReplies#copy}; empty for none.
  */
 record HostPart(
     long appliedThrough,

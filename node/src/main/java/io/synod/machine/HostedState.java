@@ -10,10 +10,10 @@ import java.io.OutputStream;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The state of a hosted machine behind a slot, with its timers and all else that {@link Applier#restore} needs. Made by
- * {@link Applier#takeSnapshot}; then another thread may write and close it. Whatever the machine throws, also in its
- * method {@code snapshot}, comes out of {@link #writeTo} as an {@link IOException}: report it and go on without this
- * snapshot.
+ * A state machine's state at a slot, with its timers and everything else that {@link Applier#restore} needs.
+ * {@link Applier#takeSnapshot} creates it, and another thread may write and close it. Anything that the machine throws,
+ * including from {@code snapshot}, surfaces from {@link #writeTo} as an {@link IOException}. The caller should report
+ * that, and continue without this snapshot.
  */
 public final class HostedState implements Closeable
 {
@@ -58,7 +58,7 @@ public final class HostedState implements Closeable
         }
     }
 
-    /** A snapshot that cannot be restored is worth nothing, and the log would be cut behind it. */
+    /** Rejects a snapshot that could not be restored, because the log would be truncated up to it. */
     private static void checkRestores(final Class<?> machine) throws NoSuchMethodException
     {
         if (machine.getMethod("restore", InputStream.class).getDeclaringClass() == ReplicatedStateMachine.class)
@@ -68,13 +68,13 @@ public final class HostedState implements Closeable
         }
     }
 
-    /** The last slot whose entry shows in this state; 0 if there is none. */
+    /** The last slot applied to this state; 0 if there is none. */
     public long appliedThrough()
     {
         return host.appliedThrough();
     }
 
-    /** Sequence of the last command that shows in this state; 0 if there is none. */
+    /** The last sequence applied to this state; 0 if there is none. */
     public long lastSequence()
     {
         return host.lastSequence();
@@ -87,7 +87,7 @@ public final class HostedState implements Closeable
     }
 
     /**
-     * Whether commands may go on while this is written. If not, neither {@link Applier#work} nor
+     * Whether commands may be applied while this is written. If not, neither {@link Applier#work} nor
      * {@link Applier#restore} may be called until {@link #writeTo} has returned.
      */
     public boolean isFrozen()
@@ -96,11 +96,11 @@ public final class HostedState implements Closeable
     }
 
     /**
-     * Writes all that {@link Applier#restore} reads, in large pieces. Flushes the stream, and does not close it. Call
+     * Writes everything that {@link Applier#restore} reads, buffered. Flushes the stream, and does not close it. Call
      * this once.
      *
-     * @throws IOException if {@code out} throws it, or if the machine throws anything: then the message says so. What
-     *         else {@code out} throws comes out as it is.
+     * @throws IOException if {@code out} throws it, or if the machine throws anything, as the message then states.
+     *     Other exceptions from {@code out} propagate unchanged.
      */
     public void writeTo(final OutputStream out) throws IOException
     {
@@ -135,7 +135,7 @@ public final class HostedState implements Closeable
     }
 
     /**
-     * Lets the machine give up what it holds for this snapshot. A second call does nothing.
+     * Lets the machine release its resources for this snapshot. A second call does nothing.
      *
      * @throws IOException if the machine throws anything.
      */

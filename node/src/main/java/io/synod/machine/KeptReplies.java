@@ -14,15 +14,15 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The last answers of the state machine to each session, on every member, so that whoever leads next can give them
- * again. A client has no more requests without an answer than are kept here, and says which answers it has. A command
- * that the machine did not answer has an empty answer. One thread at a time.
+ * Retains the state machine's latest answers to each session, on every member, so that the next leader can resend them.
+ * A client never has more unanswered requests than are retained here, and confirms the answers that it has received. A
+ * command without a reply has an empty answer. One thread at a time may use it.
  * <p>
- * Long answers would take too much memory, so there is a limit of bytes for each session, too. An answer is dropped
- * when it and the later ones have more: that depends on the log alone, so all members do the same, whatever they have
- * heard of the client. It is never reached by answers up to {@link #SHORT_LENGTH}. Clients see how long answers are,
- * and have fewer requests under way when they are long ({@code ReplyLengths}). But nobody knows an answer before its
- * command is in the log, so a client may be surprised: if it lacks an answer that was dropped, it is told so.
+ * Long answers would use too much memory, so each session also has a byte limit. An answer is dropped once it and the
+ * later ones exceed that limit. This depends only on the log, so all members drop the same answers, whatever the client
+ * has confirmed to them. Answers up to {@link #SHORT_LENGTH} never reach the limit. Clients keep fewer requests in
+ * flight when answers are long ({@code ReplyLengths}), but cannot predict an answer's length. A client that asks for a
+ * dropped answer is notified that it is lost.
  */
 public final class KeptReplies
 {
@@ -30,15 +30,15 @@ public final class KeptReplies
     private static final int SEQUENCE_OFFSET = 8;
     private static final int HEADER_LENGTH = 16;
 
-    /** Members of earlier releases know no longer answers. */
+    /** The longest answer that earlier releases support. */
     static final int SHORT_LENGTH = 16 << 10;
 
-    /** The least limit of bytes for a session. */
+    /** The minimum of a session's byte limit. */
     private static final int MIN_LIMIT = 1 << 24;
 
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
-    /** Memory that a session keeps while none of its answers is. */
+    /** The memory that a session keeps while it has no answers. */
     private static final int IDLE_BYTES = 1 << 12;
 
     /** The answers to one session, oldest first. */
@@ -46,13 +46,13 @@ public final class KeptReplies
     {
         private final ExpandableRingBuffer answers =
             new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
-        /** Of all answers here. */
+        /** The total length of the answers. */
         private long bytes;
         /** The client has the answers up to this request. */
         private long takenThrough;
         /** Whether its client has asked this member for every answer. */
         private boolean isAsked;
-        /** The next request whose answer is given again. */
+        /** The next request whose answer is resent. */
         private long againFrom;
     }
 
@@ -68,16 +68,16 @@ public final class KeptReplies
     private long repeatedId;
     private Session repeated;
     private ReplySink sink;
-    /** There was no room for an answer that was given again; there may be some by now. */
+    /** Whether back pressure interrupted the resending of answers. */
     private boolean isCut;
 
-    /** The window is the greatest number of requests that a session may have without an answer. */
+    /** The window is the maximum number of unanswered requests per session. */
     public KeptReplies(final int window)
     {
         this(window, Math.max(MIN_LIMIT, (long)window * SHORT_LENGTH));
     }
 
-    /** With another limit of bytes for each session, not less than that of an answer. */
+    /** {@code maxBytes} is the byte limit per session, and must be at least the maximum length of an answer. */
     KeptReplies(final int window, final long maxBytes)
     {
         this.window = window;
@@ -106,7 +106,7 @@ public final class KeptReplies
         Session session = sessions.get(sessionId);
         if (session == null)
         {
-            // Opened before a snapshot that did not have this table yet.
+            // The session was opened before a snapshot in the old format, which lacks this table.
             session = new Session();
             sessions.put(sessionId, session);
         }
@@ -116,7 +116,7 @@ public final class KeptReplies
         scratch.putLong(SEQUENCE_OFFSET, sequence);
         scratch.putBytes(HEADER_LENGTH, buffer, offset, length);
         session.answers.append(scratch, 0, HEADER_LENGTH + length);
-        // A member that replays its log comes to commands whose answers the client has.
+        // A member that replays its log applies commands whose answers the client already has.
         return session.isAsked && requestId >= session.againFrom;
     }
 
@@ -151,8 +151,8 @@ public final class KeptReplies
     }
 
     /**
-     * A client wants every answer from a request on, the first whose answer it lacks. {@link Applier#work} first gives
-     * those that it may have lost.
+     * Called when a client asks for every answer from a request on. {@link Applier#work} resends the retained ones
+     * before it applies more commands.
      */
     public void onAsked(final long sessionId, final long fromRequest)
     {
@@ -168,13 +168,13 @@ public final class KeptReplies
         }
     }
 
-    /** Whether answers are to be given again. */
+    /** Whether answers are waiting to be resent. */
     boolean isRepeating()
     {
         return !again.isEmpty();
     }
 
-    /** Gives answers again that were asked for. False if there is no room for all of them yet. */
+    /** Resends the answers that clients asked for. Returns false if back pressure has left some unsent. */
     boolean repeat(final ReplySink results)
     {
         while (!again.isEmpty())
@@ -211,7 +211,7 @@ public final class KeptReplies
         }
         if (requestId > repeated.againFrom)
         {
-            // A session has no gaps, so those between were dropped.
+            // A session has no gaps, so the answers in between were dropped.
             sink.onResultAgain(repeatedId, requestId - 1, ReplySink.LOST, NOTHING, 0, 0);
             repeated.againFrom = requestId;
             return repeat(buffer, offset, length, headOffset);
@@ -223,8 +223,8 @@ public final class KeptReplies
     }
 
     /**
-     * All answers, for a snapshot: the number of sessions, then of each its id and the number of its answers, then of
-     * each answer its length, request id, sequence and bytes.
+     * Serializes all answers for a snapshot: the number of sessions; for each session its id and its number of answers;
+     * and for each answer its length, request id, sequence and bytes.
      */
     DirectBuffer copy()
     {
@@ -249,7 +249,7 @@ public final class KeptReplies
         return new UnsafeBuffer(copy.byteArray(), 0, at[0]);
     }
 
-    /** Begins with the answers of a snapshot. */
+    /** Replaces all answers with a snapshot's. */
     void replaceBy(final DirectBuffer copy)
     {
         sessions.clear();
@@ -271,7 +271,7 @@ public final class KeptReplies
         }
     }
 
-    /** Whether there is an answer that members of earlier releases could not give. */
+    /** Whether any answer is too long for earlier releases. */
     static boolean hasLongReply(final DirectBuffer copy)
     {
         int at = Integer.BYTES;

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.agrona.LangUtil;
 
 /**
- * What a state machine reads its snapshot from. Buffered. The machine may close it, which does nothing. If it overlooks
- * an exception of the stream behind this one, {@link #throwFailure} throws it again.
+ * The buffered stream from which a state machine reads its snapshot. Closing it does nothing. If the machine swallows
+ * an exception of the underlying stream, {@link #throwFailure} rethrows it.
  */
 final class MachineInput extends InputStream
 {
@@ -60,7 +60,7 @@ final class MachineInput extends InputStream
         return limit - next;
     }
 
-    /** Reads on if the buffer is empty. Returns false at the end of the stream. */
+    /** Refills the buffer if it is empty. Returns false at the end of the stream. */
     private boolean fill() throws IOException
     {
         throwFailure();
@@ -85,7 +85,7 @@ final class MachineInput extends InputStream
         }
     }
 
-    /** Throws what the stream behind this one has thrown, if it has. */
+    /** Rethrows the underlying stream's exception, if there was one. */
     void throwFailure()
     {
         if (failure != null)
@@ -95,9 +95,9 @@ final class MachineInput extends InputStream
     }
 
     /**
-     * Whether the machine has left something unread. A machine that reads through a buffer of its own may leave less
-     * than that buffer holds: {@link java.util.zip.GZIPInputStream} does not read its checksum before it is asked for
-     * more than there is.
+     * Skips the rest, and returns whether the machine left too much unread. A machine that reads through a buffer may
+     * leave less than one buffer: {@link java.util.zip.GZIPInputStream} reads its checksum only when it is asked for
+     * more data than there is.
      */
     boolean skipUnread() throws IOException
     {

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.LangUtil;
 
 /**
- * What a state machine writes its snapshot to. Buffered. The machine may close it, which does nothing, because more may
- * follow in the file. It may also overlook an exception, as {@link java.io.PrintStream} does: {@link #finish} throws it
- * again, so that half a snapshot never counts as one.
+ * The buffered stream to which a state machine writes its snapshot. Closing it does nothing, because more may follow in
+ * the file. If the machine swallows an exception, as {@link java.io.PrintStream} does, {@link #finish} rethrows it, so
+ * that a partial snapshot is never taken for a complete one.
  */
 final class MachineOutput extends OutputStream
 {
@@ -72,13 +72,13 @@ final class MachineOutput extends OutputStream
         }
     }
 
-    /** How often the buffer was passed on. For any thread. */
+    /** The number of writes to the underlying stream. For any thread. */
     long writes()
     {
         return writes.get();
     }
 
-    /** Throws what the stream behind this one has thrown, if it has. */
+    /** Rethrows the underlying stream's exception, if there was one. */
     void throwFailure()
     {
         if (failure != null)
@@ -87,7 +87,7 @@ final class MachineOutput extends OutputStream
         }
     }
 
-    /** Hands over what is buffered. */
+    /** Writes the buffered bytes, and flushes. */
     void finish() throws IOException
     {
         drain();

@@ -6,13 +6,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** Puts queries to a state machine, on the thread that applies commands. */
+/** Passes queries to a state machine, on the thread that applies commands. */
 public final class MachineQuery implements ReplicatedStateMachine.Query
 {
     private final ReplicatedStateMachine machine;
     private final Applier applier;
     private final DigestHistory digests;
-    /** Ends where the query does, and is empty after the call, as with commands. */
+    /** Ends with the query, and is emptied after the call, as for commands. */
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     private int offset;
     private int length;

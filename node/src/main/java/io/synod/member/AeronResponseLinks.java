@@ -31,18 +31,18 @@ import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * The streams to clients. The replica's thread sends answers. It also opens the stream of commands when a client first
- * subscribes; from then on only the feeder's thread uses that stream, until it gives it back to be closed.
+ * The streams to clients. The replica thread sends responses. It also opens a client's command stream on the first
+ * subscription; from then on only the feeder thread uses that stream, until it hands it back to be closed.
  */
 final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
 {
     /**
-     * A message to the feeder's thread.
+     * A message to the feeder thread.
      *
-     * @param outbox   to the client; null if nothing is to be sent.
-     * @param from     first sequence of a subscription; for a backup the slot that must be decided; for
-     *                 {@link Kind#CREDIT} the limit.
-     * @param commands the stream that the feeder must give back, with {@link Kind#FORGET}.
+     * @param outbox   the client's outbox; null if nothing is to be sent.
+     * @param from     the first sequence of a subscription, the slot that a backup must reach, or the byte limit of a
+     *                 {@link Kind#CREDIT}.
+     * @param commands for {@link Kind#FORGET}, the stream that the feeder must hand back.
      */
     record Order(
         Kind kind,
@@ -82,7 +82,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         }
     }
 
-    /** Of the peer schema. */
+    /** A version of the peer schema. */
     private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
     private final ClientIngress ingress;
@@ -98,11 +98,11 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
     private Runnable onClose = () -> {};
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<ReplyStreams.Shared> leaving = new ArrayList<>();
-    /** Messages to the feeder's thread, which alone polls them. */
+    /** Polled only by the feeder thread. */
     final Queue<Order> orders = new ConcurrentLinkedQueue<>();
-    /** Searches for the feeder's thread; a connection has one at a time. */
+    /** Time searches for the feeder thread; at most one per connection. */
     final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
-    /** The feeder's thread, which sleeps while it has nothing to send and no order. */
+    /** The feeder thread, which sleeps while it has no orders and nothing to send. */
     final Sleeper feeder;
     /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
     final Queue<ReplyStreams.Shared> forgotten = new ConcurrentLinkedQueue<>();
@@ -123,7 +123,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         memberId = member.memberId();
     }
 
-    /** Lets clients with credentials do no more than they may. */
+    /** Wraps an inbox with access control, if there is a key file. */
     RequestInbox checked(
         final RequestInbox inbox, final LongUnaryOperator sessionOwners, final RightsCheck.Authorizer authorizer)
     {
@@ -143,22 +143,25 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         return link == null ? 0 : link.owner;
     }
 
-    /** The sender of the current request as an owner; 0 without a key file. */
+    /** The owner id of the current request's sender; 0 without a key file. */
     private long owner()
     {
         return config.keys().isEmpty() ? 0 : sender().owner();
     }
 
     /**
-     * The owner of the session that is being opened. While clients without credentials are served, there may be members
-     * of releases that reject a session with an owner.
+     * The owner of the session being opened. While clients without credentials are allowed, the cluster may include
+     * older members that reject a session with an owner.
      */
     long sessionOwner(final int clusterVersion)
     {
         return ingress.isOpen() && clusterVersion < SESSION_OWNERS_SINCE_VERSION ? 0 : owner();
     }
 
-    /** While clients without credentials are served they own no names: they need them when they have credentials. */
+    /**
+     * While clients without credentials are allowed, they claim no names: they will need the same names later, with
+     * credentials.
+     */
     Claimant claimant()
     {
         return ingress.isOpen() && ingress.sender().isMember() ? Claimant.ANONYMOUS : sender().claimant(scope);
@@ -182,13 +185,13 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         return sender().maySee(note);
     }
 
-    /** The name that the keys give to the sender of the current request; empty for members, and without keys. */
+    /** The sender's name in the key file; empty for members, and without a key file. */
     String client()
     {
         return config.keys().isEmpty() ? "" : ingress.sender().name();
     }
 
-    /** Datagrams that were not sealed with the keys, or came before. */
+    /** The number of datagrams that failed authentication or were replayed. */
     long refusedDatagrams()
     {
         return ingress.refusedDatagrams();
@@ -242,7 +245,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         }
     }
 
-    /** Asks the feeder to give back the stream of commands, which is then closed. */
+    /** Asks the feeder to hand back the command stream, which is then closed. */
     private void takeFromFeeder(final long connectionId, final Link link)
     {
         if (link.commands != null)
@@ -289,7 +292,7 @@ final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
         }
     }
 
-    /** Opens the stream of commands to a client, unless it is open. Null if that is not possible now. */
+    /** Returns the outbox of a client's command stream, opening it if needed; null if it cannot be opened now. */
     private CommandsEncoder commandsOutbox(final long connectionId)
     {
         final Link link = links.get(connectionId);

@@ -9,10 +9,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 
-/**
- * What is wrong with this member now, as its threads have found. Kept in memory, so that it can be read while the disk
- * stands still.
- */
+/** The member's active alarms. They are kept in memory, so that they can be read while the disk is stalled. */
 public final class Alarms
 {
     private record Raised(String cause, long sinceNs)
@@ -21,14 +18,13 @@ public final class Alarms
 
     private final Map<AlarmKind, Raised> raised = new EnumMap<>(AlarmKind.class);
 
-    /** Raises an alarm, or gives one that is raised another cause. */
+    /** Raises an alarm, or updates the cause of an active one. */
     public synchronized void raise(final AlarmKind kind, final String cause)
     {
         final Raised before = raised.get(kind);
         raised.put(kind, new Raised(Alarm.causeOf(cause), before == null ? System.nanoTime() : before.sinceNs()));
     }
 
-    /** Ends an alarm, if there is one. */
     public synchronized void clear(final AlarmKind kind)
     {
         raised.remove(kind);
@@ -39,18 +35,17 @@ public final class Alarms
         return raised.containsKey(kind);
     }
 
-    /** The alarm that matters most, not counting logged errors; null if there is none. */
+    /** The most severe alarm other than logged errors; null if there is none. */
     public Alarm worst()
     {
         return now().stream().filter(alarm -> alarm.kind() != AlarmKind.ERRORS).findFirst().orElse(null);
     }
 
-    /** The alarms that are raised now. */
     public synchronized List<Alarm> now()
     {
         if (raised.isEmpty())
         {
-            // An idle node asks fifty times a second, and for each named log.
+            // Avoids allocation: an idle node calls this fifty times a second for each log.
             return List.of();
         }
         final long nowNs = System.nanoTime();

@@ -4,7 +4,7 @@ package io.synod.member;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** Who asks to be admitted, or to be found at another address. They ask again and again. */
+/** Tracks the nodes that apply to be admitted or to change their address. They repeat their application. */
 final class Applicants
 {
     /** An applicant that has been silent for this long is gone. */
@@ -43,7 +43,7 @@ final class Applicants
         }
     }
 
-    /** How long an applicant has been asking, since it began or since {@link #restartWait}. */
+    /** How long an applicant has been applying, since its first application or {@link #restartWait}. */
     long waitedNs(final int id, final long nowNs)
     {
         return nowNs - sinceNs[id];

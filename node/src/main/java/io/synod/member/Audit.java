@@ -9,16 +9,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Who has administered a member, and who was refused. Written by the thread that serves clients, which may not wait for
- * a logger, and read by the one that logs.
+ * Queues audit lines for administrative requests and denials. The thread that serves clients writes them, because it
+ * must not block on a logger, and the logging thread reads them.
  */
 public final class Audit
 {
     static final int MAX_LINES = 64;
-    /** Requests are repeated until they are answered. */
+    /** Equal lines are suppressed for this long, because clients retry requests. */
     private static final long SAME_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Apart from refusals, so that no client can crowd them out. */
+    /** Separate from denials, so that no client can crowd these lines out. */
     final Lines orders = new Lines();
     final Lines refusals = new Lines();
     private final AtomicLong dropped = new AtomicLong();
@@ -54,7 +54,7 @@ public final class Audit
         }
     }
 
-    /** Null if there is none. */
+    /** Returns the next line to log; null if there is none. */
     public String next()
     {
         final String line = orders.waiting.isEmpty() ? refusals.waiting.poll() : orders.waiting.poll();

@@ -5,28 +5,28 @@ import org.agrona.DirectBuffer;
 
 import io.synod.transport.Greetings;
 
-/** What a member does until it knows the members of its cluster, and may take part. */
+/** A member's startup phase, which lasts until it knows the membership and may participate. */
 interface Beginning extends Greetings
 {
-    /** Sends what is due. */
+    /** Sends the messages that are due. */
     int work(long nowNs);
 
-    /** Whether the members are known: then this member takes part. */
+    /** Whether the membership is known, so that this member may participate. */
     boolean isFormed();
 
-    /** Members that have not been heard yet. */
+    /** The set of members that have not been heard from yet. */
     long missing();
 
-    /** A member of a running cluster takes this one for a member of it. */
+    /** Called when a member of a running cluster sends protocol messages to this member. */
     default void onNeighbour(final int from)
     {
-        // Hellos and admissions tell more.
+        // Hellos and admissions carry more information.
     }
 
-    /** A member of a running cluster says who its members are. */
+    /** Called when a member of a running cluster reports its membership. */
     default void onAdmission(final int from, final long fromSlot, final long formation, final DirectBuffer description)
     {
-        // Only a member that may have to ask for its place needs to know.
+        // Only matters to a member that may have to apply for admission.
     }
 
     /** The members, once {@link #isFormed} holds. */

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Notices that a thread makes no progress in an application's code, and says where. Thread-safe. */
+/** Detects that a thread is stuck in application code, and reports where. Thread-safe. */
 public final class CallWatch
 {
     /** A call that takes this long is reported as stuck. */
@@ -28,7 +28,10 @@ public final class CallWatch
         progressNs = nowNs;
     }
 
-    /** Takes a number that changes with progress, or is negative outside the code. Reports only the first stall. */
+    /**
+     * Takes a counter that changes with progress, and is negative outside application code. Reports only the first
+     * stall.
+     */
     public synchronized void look(final long newProgress, final long nowNs)
     {
         if (newProgress != progress || newProgress < 0)
@@ -53,7 +56,7 @@ public final class CallWatch
         return stalledNs >= STUCK_NS;
     }
 
-    /** Says for how long the thread has been stuck, and where; null if it is not. */
+    /** Describes how long the thread has been stuck, and where; null if it is not stuck. */
     public synchronized String stall()
     {
         return isStuck() ? describe(thread.getStackTrace()) : null;

@@ -8,9 +8,9 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
 /**
- * Finds out when this member has had, since its start, what its leader had: its log, the state of its machine, and its
- * vote; and then a two-way link to every voter that is running. Only then may another member be stopped: after a
- * change of address, the leader may reach this member long before another follower does.
+ * Detects when this member has caught up after startup: it has the leader's log, has applied it, votes if it is meant
+ * to, and has a two-way link to every running voter. Only then is it safe to stop another member. The links matter
+ * because, after an address change, the leader may reach this member long before other followers do.
  */
 final class CaughtUp
 {
@@ -22,9 +22,9 @@ final class CaughtUp
     private final MembershipManager membership;
     private final MemberMetrics metrics;
     private long leaderBallot = Ballot.NONE;
-    /** The last slot that the leader had when it was met. */
+    /** The leader's last slot when this member first heard from it. */
     private long leadersSlot = Slot.NONE;
-    /** What the state machine must have applied. */
+    /** The sequence that the state machine must have applied. */
     private long sequence = NOT_KNOWN;
     private boolean hasLog;
     private boolean isDone;
@@ -52,7 +52,7 @@ final class CaughtUp
         {
             return;
         }
-        // Published before CAUGHT_UP, so that a reader of both never takes the initial value for a result.
+        // Published before CAUGHT_UP, so that a reader of both never mistakes the initial value for a result.
         final long awaited = awaitedLinks();
         metrics.set(Metric.AWAITED_LINKS, awaited);
         if (!hasLog)
@@ -62,7 +62,7 @@ final class CaughtUp
         isDone = hasLog && awaited == MemberSet.EMPTY;
     }
 
-    /** The voters that this member or one of its peers hears, and that have no two-way link with this member. */
+    /** The voters that this member or a peer hears from, but that have no two-way link with this member. */
     private long awaitedLinks()
     {
         final ReplicaView view = replica.view();
@@ -98,7 +98,7 @@ final class CaughtUp
         }
     }
 
-    /** Returns whether this member has what the leader had when it was first heard. */
+    /** Returns whether this member has decided the slots that the leader had at first contact. */
     private boolean compareWithLeader(final long ballot)
     {
         final int leader = Ballot.memberId(ballot);
@@ -109,11 +109,11 @@ final class CaughtUp
         }
         if (ballot != leaderBallot)
         {
-            // What only an earlier leader had may never be decided.
+            // Reset the target: slots that only an earlier leader had may never be decided.
             leaderBallot = ballot;
             leadersSlot = isLeading ? replica.view().acceptedThrough() : replica.view().acceptedThroughOf(leader);
         }
-        // After a long time the leader has much more than then.
+        // If catching up took long, the leader has moved on, so the current lag must be small too.
         return replica.decidedThrough() >= leadersSlot &&
             (isLeading || replica.decidedThrough() + windowSlots >= replica.view().decidedThroughOf(leader));
     }

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import org.agrona.collections.ArrayUtil;
 
 /**
- * The threads that wait in a blocking poll for this member to decide another slot. While nobody waits, the replica
- * thread only compares one number per step. Otherwise it wakes a single thread, which wakes the others.
+ * The threads that wait in a blocking poll for this member to decide another slot. Without waiters, the replica thread
+ * only compares one number per iteration. Otherwise it wakes one thread, which wakes the others.
  */
 final class DecidedWaiters
 {
@@ -25,7 +25,7 @@ final class DecidedWaiters
     private final AtomicBoolean isRelayDue = new AtomicBoolean();
     private volatile Throwable fault;
 
-    /** The place where one subscription waits. */
+    /** The wait state of one subscription. */
     static final class Waiter
     {
         /** Null while it does not wait. */
@@ -45,8 +45,8 @@ final class DecidedWaiters
     }
 
     /**
-     * Called by the replica thread in every step, with the slot that it has published. It needs no memory fence: a
-     * thread that this call misses is seen by the next one.
+     * Called by the replica thread in every iteration, with the slot that it has published. It needs no memory fence:
+     * the next call sees a thread that this one misses.
      */
     void onStep(final long publishedThrough)
     {
@@ -101,7 +101,7 @@ final class DecidedWaiters
         }
     }
 
-    /** Ends the present wait and all later ones. Any thread may call this. */
+    /** Ends the current wait and all later ones. Any thread may call this. */
     synchronized void remove(final Waiter waiter)
     {
         waiter.isRemoved = true;

@@ -23,29 +23,26 @@ import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
-/**
- * Measures every few seconds how much room the member's files take, how much is left, and how fast it is used. For a
- * thread that may wait for the disk.
- */
+/** Measures disk usage, free space and growth every few seconds. Must run on a thread that may block on the disk. */
 final class DiskReport
 {
     private static final int MIB_SHIFT = 20;
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /** The main log reports the free space of the whole node, which one slow measurement must not leave outdated. */
+    /** The main log reports the whole node's free space, so one slow measurement must not delay the next for long. */
     private static final long MAX_MAIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** Room for a snapshot of a few dozen sessions. */
+    /** Enough for a snapshot of a few dozen sessions. */
     private static final int NAMED_RESERVE_LENGTH = 256 << 10;
 
-    /** A journal may have so many files that looking at them takes long: this limits the part of the thread's time. */
+    /** The pause is this multiple of a measurement's duration, because listing a large journal can be slow. */
     private static final int REST_FACTOR = 100;
 
-    /** An empty file whose modification time is that of the last backup. */
+    /** An empty file whose modification time records the last backup. */
     private static final String BACKUP = "backup";
 
-    /** More are due only if the writing of snapshots fails, or cannot keep pace. */
+    /** More are missed only if writing snapshots fails or cannot keep up. */
     private static final int MISSED_SNAPSHOTS_ALLOWED = 1;
 
     private final MemberConfig config;
@@ -85,7 +82,7 @@ final class DiskReport
         metrics.set(Metric.BACKUP_TIME, config.directory().resolve(BACKUP).toFile().lastModified());
     }
 
-    /** Writes down when there is one more whole backup, for the next start too. */
+    /** Records the time, on disk too, when the count of completed backups changes. */
     void noteBackups(final long number)
     {
         if (number == backups)
@@ -100,12 +97,12 @@ final class DiskReport
         }
         catch (final IOException ex)
         {
-            // A full disk has an alarm of its own. Only the next start does not know of this backup.
+            // A full disk has a separate alarm. At worst, the time of this backup is forgotten on restart.
             return;
         }
     }
 
-    /** Measures if it is time for that. */
+    /** Measures if a measurement is due. */
     void work(final long nowNs)
     {
         if (nowNs - measuredNs < restNs || config.isNamed() && isIdle(nowNs))
@@ -126,12 +123,12 @@ final class DiskReport
         metrics.set(Metric.SNAPSHOT_BYTES, snapshotBytes);
         metrics.set(Metric.FREE_BYTES, freeBytes);
         final long tail = metrics.get(Metric.TAIL_POSITION);
-        // Files have their whole length from the beginning: the positions grow more evenly.
+        // Files are preallocated, so positions grow more evenly than file sizes.
         final long logLength = Math.max(0, tail - metrics.get(Metric.FIRST_POSITION));
         growth.add(nowNs, tail, logLength + snapshotBytes);
         metrics.set(Metric.DISK_GROWTH, growth.filledPerSecond(retention(), logLength, freeBytes));
         lookAtDirectory();
-        // Log 0 watches what the logs of a node share.
+        // Log 0 monitors the resources that a node's logs share.
         if (!config.isNamed())
         {
             lookAtRoom(freeBytes, logLength);
@@ -143,7 +140,7 @@ final class DiskReport
         restNs = Math.max(INTERVAL_NS, Math.min(limitNs, REST_FACTOR * (System.nanoTime() - startNs)));
     }
 
-    /** Among thousands of logs, one whose files have not changed is measured seldom. */
+    /** There may be thousands of logs, so one whose files have not changed is measured rarely. */
     private boolean isIdle(final long nowNs)
     {
         return restNs > 0 && state() == measuredState && nowNs - measuredNs < IDLE_INTERVAL_NS;
@@ -186,7 +183,7 @@ final class DiskReport
         }
     }
 
-    /** What to do about the larger part of the files: those of the named logs, or those of the main log. */
+    /** Returns advice for whichever uses more space: the named logs or the main log. */
     static String advice(final MemberMetrics metrics, final long logLength, final boolean isTruncating)
     {
         final NamedLogsStatus named = metrics.namedLogs();
@@ -199,7 +196,7 @@ final class DiskReport
         return outlook(LogHold.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }
 
-    /** Why nothing of the log is removed, or when that happens. */
+    /** Explains why the log is not being truncated, or when it will be. */
     static String outlook(final LogHold hold, final boolean isTruncating)
     {
         if (hold != LogHold.NOTHING)
@@ -222,7 +219,7 @@ final class DiskReport
         }
     }
 
-    /** What is kept of the log; null if it is not truncated. */
+    /** The effective retention; null if the log is not being truncated. */
     private RetentionConfig retention()
     {
         final RetentionConfig now = kept.get();
@@ -255,7 +252,7 @@ final class DiskReport
         }
         catch (final IOException | DirectoryIteratorException ex)
         {
-            // What was counted so far has to do: a disk that fails is reported by those who need it.
+            // Return the partial sum. The code that depends on the disk reports its failure.
             return length;
         }
         return length;
@@ -269,7 +266,7 @@ final class DiskReport
         }
         catch (final NoSuchFileException ex)
         {
-            // It was removed meanwhile.
+            // Deleted since it was listed.
             return 0;
         }
     }

@@ -10,7 +10,7 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 import io.synod.replica.RoleCause;
 
-/** Puts into words why the leader has changed, as far as this member knows. Written by the replica's thread. */
+/** Describes why the leader changed, as far as this member knows. Written by the replica thread. */
 public final class ElectionCauses
 {
     private static final long KNOWN_NS = TimeUnit.DAYS.toNanos(1);
@@ -21,25 +21,25 @@ public final class ElectionCauses
     private volatile String ofEnd = "";
     private long lastLeader = Ballot.NONE;
 
-    /** Counts elections by their causes, too. */
+    /** Also counts elections by cause in the metrics. */
     ElectionCauses(final MemberMetrics metrics)
     {
         this.metrics = metrics;
     }
 
-    /** Why the present leader was elected; empty if this member does not know. */
+    /** Why the current leader was elected; empty if this member does not know. */
     public String ofElection()
     {
         return ofElection;
     }
 
-    /** Why this member ceased to lead; empty if it has not led since its start. */
+    /** Why this member stopped leading; empty if it has not led since startup. */
     public String ofEnd()
     {
         return ofEnd;
     }
 
-    /** This member plays another role now. */
+    /** Called when this member's role changes. */
     void onRole(final Role before, final Replica replica)
     {
         if (before == Role.LEADER)
@@ -57,7 +57,7 @@ public final class ElectionCauses
         }
     }
 
-    /** A leader is alive. */
+    /** Called while there is a live leader. */
     void onLeader(final long ballot, final Replica replica)
     {
         if (ballot != lastLeader)

@@ -14,8 +14,8 @@ import io.synod.retention.BackupSender;
 import io.synod.retention.SnapshotCourier;
 
 /**
- * Sends commands to clients with subscriptions, backups to those that ask for one, and snapshots to peers that need
- * one, and looks how much room the disk has. Has a thread of its own, because all that may wait for the disk.
+ * Sends commands to subscribers, backups to clients and snapshots to peers, and measures disk usage. It has a dedicated
+ * thread, because all of this may block on the disk.
  */
 final class FeederAgent implements Agent
 {

@@ -8,9 +8,9 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 
 /**
- * The start of a member with an empty directory that was not told to join. It forms the cluster with the others, unless
- * that exists already: then they did so without this member, and it asks for its place. Or its directory was lost: then
- * it stops, or asks for its old place if it may.
+ * Starts a member that has an empty directory and no {@code --join}. Normally it forms the cluster with the others. If
+ * they formed the cluster without it, it applies for admission. If the cluster knows it by a lost directory, it stops,
+ * or with {@code autoReplace} applies to replace its old self.
  */
 final class FirstStart implements Beginning
 {
@@ -19,9 +19,9 @@ final class FirstStart implements Beginning
     private final Formation formation;
     private final Joining joining;
     private final boolean autoReplace;
-    /** Whether a member has said that this one belongs to its cluster. */
+    /** Whether a peer has reported that this member belongs to its cluster. */
     private boolean isExpected;
-    /** Whether a cluster exists that knows another directory of this member, or none: then it must form no other. */
+    /** Whether a cluster already exists without this directory. If so, this member must not form another. */
     private boolean isLate;
 
     FirstStart(
@@ -45,7 +45,7 @@ final class FirstStart implements Beginning
         {
             return 0;
         }
-        // Members that know this directory answer applications too, if the cluster was formed meanwhile.
+        // If the cluster has formed meanwhile, members that know this directory answer applications too.
         final boolean isAsking = (autoReplace || isExpected) && !formation.isFormed();
         return (isLate ? 0 : formation.work(nowNs)) + (isAsking ? joining.work(nowNs) : 0);
     }
@@ -89,7 +89,7 @@ final class FirstStart implements Beginning
         }
     }
 
-    /** The cluster knows this member by another directory: it was lost, or there was none yet. */
+    /** The cluster does not know this directory: this member lost its old one, or was absent at formation. */
     private void takePlace(final int from, final long digest)
     {
         if (digest == MembersFile.NOT_MET)
@@ -123,7 +123,7 @@ final class FirstStart implements Beginning
         final long digest = Group.digestsIn(description)[memberId];
         if (digest == ownDigest && fromSlot == Slot.NONE)
         {
-            // It was formed with this member, which had stopped before it knew so.
+            // The cluster was formed with this member, which stopped before it learned that.
             formation.adopt(Group.digestsIn(description));
         }
         else if (digest == ownDigest)

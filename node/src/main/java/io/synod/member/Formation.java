@@ -11,11 +11,11 @@ import io.synod.transport.PeerIdentity;
 import io.synod.transport.aeron.MemberAddresses;
 
 /**
- * Forms the cluster at its first start. Members send each other hellos with the identity of their data directories. The
- * one with the lowest id, the founder, decides who they are: it writes down all identities when it has heard everybody,
- * or a majority if that is enough. The others take over what it has written, and only then does a member take part. A
- * member whose directory is wiped later has a new identity, and must not vote in its old place ({@code
- * docs/internals/protocol.md} 1, [OldIdentity]).
+ * Forms the cluster at first startup. Members exchange hellos that carry the identities of their data directories. The
+ * member with the lowest id, the founder, decides the membership: it persists the identities once it has heard from all
+ * members, or from a majority if that is allowed. The others adopt that list, and participate only then. A member whose
+ * directory is wiped later has a new identity, and must not vote as its old self ({@code docs/internals/protocol.md} 1,
+ * [OldIdentity]).
  */
 final class Formation implements Beginning
 {
@@ -45,11 +45,11 @@ final class Formation implements Beginning
     private long repliesDue;
     private long helloNs = Long.MIN_VALUE / 2;
     private long nowNs;
-    /** Since when a majority could have gone on without the others, or a sole member has been listening. */
+    /** When a majority became able to form the cluster without the rest, or a sole member began to listen. */
     private long waitingNs;
     private boolean isWaiting;
 
-    /** Continues from what the file says. */
+    /** Resumes from the file, if it exists. */
     Formation(
         final int memberId,
         final MemberAddresses addresses,
@@ -148,7 +148,7 @@ final class Formation implements Beginning
                 sent++;
             }
         }
-        // Hellos that found no room are not repeated: the other member asks again.
+        // Back-pressured hellos are not retried: the peer asks again.
         repliesDue = 0;
         return sent;
     }
@@ -161,7 +161,7 @@ final class Formation implements Beginning
         final long itsOrigin,
         final long[] known)
     {
-        // Two members that wait for a third would otherwise answer each other's answers without pause.
+        // Two members that wait for a third would otherwise reply to each other's replies endlessly.
         if (wantsAnswer && (isFormed || known[memberId] != digests[memberId]))
         {
             repliesDue = MemberSet.with(repliesDue, from);
@@ -182,8 +182,8 @@ final class Formation implements Beginning
     }
 
     /**
-     * Members must begin with the same log. If one of them knew fewer slots to be decided than the others, it could
-     * become the leader and fill them with something else.
+     * Members must start with the same log. One with fewer decided slots than the others could become the leader and
+     * fill those slots with different entries.
      */
     private void refuseOtherOrigin(final int from, final long itsOrigin)
     {
@@ -209,7 +209,7 @@ final class Formation implements Beginning
         }
     }
 
-    /** Begins with the members that another one has formed the cluster with. */
+    /** Adopts the membership that another member formed the cluster with. */
     void adopt(final long[] formedWith)
     {
         checkKnown(MemberSet.with(peers, memberId), digests[memberId], formedWith);
@@ -219,12 +219,12 @@ final class Formation implements Beginning
     }
 
     /**
-     * Only the founder does this. If each member did, two of them could write down different members: one that hears a
-     * third in time, and one that does not.
+     * Only the founder forms the cluster. Otherwise two members could persist different memberships, if only one of
+     * them heard from a third in time.
      */
     private void found()
     {
-        // Whoever comes later begins with an empty log, so none of them may have been restored from a backup.
+        // Late members start with an empty log, so a cluster restored from a backup needs all members.
         final boolean isMajorityEnough = rules.startsByMajority() && restored.origin() == 0;
         final long absent = isMajorityEnough ? absent() : missing();
         final long present = MemberSet.with(peers & ~absent, memberId);
@@ -253,7 +253,7 @@ final class Formation implements Beginning
         }
     }
 
-    /** The members that were not heard lately. */
+    /** The members that have not been heard from recently. */
     private long absent()
     {
         long absent = missing();

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** How often something took how long. One thread at a time adds, without waiting or allocating; any thread reads. */
+/** A histogram of durations. One thread at a time records, without blocking or allocating; any thread may read. */
 public final class Histogram
 {
-    /** Upper limits of the buckets, inclusive. The last bucket, behind them, has none. */
+    /** Inclusive upper bounds of the buckets. One more bucket follows, with no upper bound. */
     private static final long[] LIMITS_US =
     {
         50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 500_000, 1_000_000, 2_500_000,
@@ -30,38 +30,37 @@ public final class Histogram
         counts.setRelease(bucket, counts.getPlain(bucket) + times);
     }
 
-    /** Number of buckets. */
     public static int buckets()
     {
         return SUM;
     }
 
-    /** The longest time in a bucket, in seconds; infinite for the last one. */
+    /** A bucket's upper bound in seconds; infinite for the last bucket. */
     public static double limitSeconds(final int bucket)
     {
         return bucket == LIMITS_US.length ? Double.POSITIVE_INFINITY :
             LIMITS_US[bucket] / (double)TimeUnit.SECONDS.toMicros(1);
     }
 
-    /** How often something fell into a bucket. */
+    /** The number of samples in a bucket. */
     public long count(final int bucket)
     {
         return counts.getAcquire(bucket);
     }
 
-    /** Writes down how often something fell into each bucket. */
+    /** Copies the count of each bucket into an array. */
     void copyTo(final long[] counts)
     {
         for (int bucket = 0; bucket < SUM; bucket++)
         {
-            // As long as it has in a status.
+            // A status has 32 bits for each count.
             counts[bucket] = count(bucket) & 0xFFFF_FFFFL;
         }
     }
 
     /**
-     * Estimates a quantile, such as 0.99, from the counts of the buckets as Prometheus does: times are taken to be
-     * evenly spread within a bucket. Returns seconds, at most the last finite limit; -1 if all counts are 0.
+     * Estimates a quantile, such as 0.99, as Prometheus does: by linear interpolation within a bucket. Returns seconds,
+     * at most the last finite bound; -1 if all counts are 0.
      */
     public static double quantile(final long[] counts, final double quantile)
     {
@@ -79,7 +78,7 @@ public final class Histogram
         return rank == 0 ? -1 : limitSeconds(LIMITS_US.length - 1);
     }
 
-    /** How often it happened. */
+    /** The total number of samples. */
     public long count()
     {
         long count = 0;
@@ -90,7 +89,7 @@ public final class Histogram
         return count;
     }
 
-    /** All times together. */
+    /** The sum of all samples. */
     public long sumNs()
     {
         return counts.getAcquire(SUM);

@@ -7,19 +7,18 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Forces the journal on the replica's thread while that has nothing else to do. With a few commands under way it would
- * only wait for the syncer's thread, and each of the two would have to wake the other up. Under load it always has
- * something to do, and the syncer's thread forces. So it does for a while after a force that took long: heartbeats must
- * not wait for a slow disk again and again. A leader that needs the votes of others always leaves it to the syncer:
- * they take longer than its own force, and this thread has to take them.
+ * Syncs the journal on the replica thread while that thread is idle. With few commands in flight it would only wait for
+ * the syncer thread, and each thread would have to wake the other.
+ * <p>
+ * The syncer thread takes over under load, and for a while after a slow fsync, so that a slow disk does not keep
+ * delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes take
+ * longer than its own fsync, and the replica thread must receive them.
  */
 final class IdleForces
 {
-    /** A third of the default interval between two heartbeats. */
+    /** A third of the default heartbeat interval. */
     static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /**
-     * The pause after a force that took {@link #SLOW_NS}. If it took n times as long, the pause is n * n times as long.
-     */
+    /** The pause after an fsync that took {@link #SLOW_NS}. It grows with the square of the fsync's duration. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long MAX_TIMES = 1000;
@@ -30,10 +29,10 @@ final class IdleForces
     private boolean isPaused;
     private long pauseNs;
     private long pauseStartNs;
-    /** Whether the last step left records that were not forced. */
+    /** Whether the last iteration left unsynced records. */
     private boolean isLeft;
 
-    /** {@code tryForce} forces the journal, or returns false if the syncer's thread is already at work. */
+    /** {@code tryForce} syncs the journal, or returns false if the syncer thread is already busy. */
     IdleForces(final BooleanSupplier tryForce, final Runnable wakeSyncer, final NanoClock clock)
     {
         this.tryForce = tryForce;
@@ -42,8 +41,8 @@ final class IdleForces
     }
 
     /**
-     * Forces the journal if this thread is idle, or lets the syncer's thread do it. Call this after each step.
-     * {@code needsVotes} is true for a leader that needs the votes of others.
+     * Syncs the journal if this thread is idle, or leaves that to the syncer thread. Call this after each iteration.
+     * {@code needsVotes} is true for a leader that needs other members' votes.
      */
     boolean work(final boolean isForced, final boolean isIdle, final boolean needsVotes)
     {
@@ -65,7 +64,7 @@ final class IdleForces
             onForced(startNs, clock.nanoTime());
             return true;
         }
-        // With one command under way there is nothing else to do in the next step.
+        // Wait one iteration before waking the syncer: with one command in flight, the next one is idle.
         if (isLeft || isPaused)
         {
             wakeSyncer.run();

@@ -8,8 +8,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Asks the members of a cluster to be admitted, and goes on with what they say. Once it was admitted, or if the members
- * have changed since the cluster was formed, a file has them, and nobody is asked.
+ * Applies to a cluster for admission, and starts with the membership in the reply. If the member was admitted earlier,
+ * or the membership has changed since formation, the membership comes from a file and no application is sent.
  */
 final class Joining implements Beginning
 {
@@ -30,7 +30,7 @@ final class Joining implements Beginning
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
-    /** Continues from what the file says. {@code memberId} is the id that this member has, or asks for. */
+    /** Resumes from the file, if it exists. {@code memberId} is the id that this member has or applies for. */
     Joining(
         final int memberId,
         final long peers,
@@ -104,6 +104,6 @@ final class Joining implements Beginning
         final long origin,
         final long[] known)
     {
-        // A member that wants to form a cluster with this one will be told who the members are.
+        // A peer that tries to form a cluster with this member learns the membership later.
     }
 }

@@ -8,8 +8,8 @@ import io.synod.journal.JournalReader;
 import io.synod.protocol.Entry;
 
 /**
- * Reads the member's journal for subscriptions and the state machine, and leaves closing it to its owner. No command
- * below {@code firstSequence} is kept.
+ * Reads the member's journal for subscriptions and the state machine. The owner of the reader closes it. Commands
+ * before {@code firstSequence} have been truncated.
  */
 record JournalEntries(JournalReader journal, LongSupplier firstSequence) implements EntryReader
 {

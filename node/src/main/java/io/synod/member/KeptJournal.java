@@ -5,7 +5,7 @@ import io.synod.journal.MappedJournal;
 import io.synod.protocol.Entry;
 import io.synod.retention.KeptLog;
 
-/** The member's journal, to be truncated. */
+/** Adapts the member's journal for truncation. */
 record KeptJournal(MappedJournal journal, Entry probe) implements KeptLog
 {
     @Override

@@ -12,15 +12,15 @@ import io.synod.quorum.Quorum;
 import io.synod.transport.aeron.MemberAddresses;
 
 /**
- * The members that a member begins with.
+ * The membership that a member starts with.
  *
- * @param description as in {@link MembershipDescriptor}.
- * @param fromSlot    whose entry made them the members; 0 if none did.
- * @param formation   which cluster this is, for clients.
+ * @param description encoded as a {@link MembershipDescriptor}.
+ * @param fromSlot    the slot of the entry that established it; 0 for the initial membership.
+ * @param formation   identifies the cluster to clients.
  */
 record KnownMembers(DirectBuffer description, long fromSlot, long formation)
 {
-    /** The first membership: all vote, with majorities. */
+    /** The initial membership: all members vote, with majority quorums. */
     static KnownMembers first(
         final int epoch, final long[] digests, final MemberAddresses addresses, final long formation)
     {

@@ -5,8 +5,8 @@ import io.synod.retention.RetentionConfig;
 import io.synod.server.ClientLimits;
 
 /**
- * Options that may change while a member runs: what it keeps, how much clients may append, and what it logs.
- * {@code maxBytes} caps the log's size, unless it is {@link RetentionConfig#ALL}.
+ * Options that can change while a member runs: retention, client limits and log level. {@code maxBytes} caps the log's
+ * size, unless it is {@link RetentionConfig#ALL}.
  */
 public record LiveOptions(RetentionConfig retention, long maxBytes, ClientLimits clients, LogLevel logLevel)
 {

@@ -19,7 +19,7 @@ import io.synod.protocol.Entry;
  */
 final class LocalSubscription extends WaitingSubscription
 {
-    /** Nothing wakes a reader for truncation, and it must unmap truncated files. */
+    /** Truncation wakes no reader, so a reader must wake periodically to unmap truncated files. */
     private static final long MAX_WAIT_NS = 1_000_000_000L;
 
     private final EntryReader reader;

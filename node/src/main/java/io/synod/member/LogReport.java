@@ -10,7 +10,7 @@ import io.synod.retention.LogKeeper;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
 
-/** Tells which part of the log this member keeps, and what its newest snapshot stands for. For the replica's thread. */
+/** Publishes metrics on the retained range of the log and the newest snapshot. Runs on the replica thread. */
 final class LogReport
 {
     private final Replica replica;
@@ -36,7 +36,7 @@ final class LogReport
         this.metrics = metrics;
     }
 
-    /** Threads that read the log must see where it begins before they see its new end. */
+    /** Readers of the log must see its new start before they see its new end. */
     void publish()
     {
         final long firstSlot = journal.firstSlotKept();
@@ -46,7 +46,7 @@ final class LogReport
             metrics.set(Metric.FIRST_SEQUENCE, journal.read(firstSlot, entry) && firstSlot <= replica.decidedThrough() ?
                 entry.firstSequence() : replica.decidedSequence() + 1);
         }
-        // Another thread removes the files, some time after their slots.
+        // Another thread deletes the files, some time after their slots are truncated.
         metrics.set(Metric.FIRST_POSITION, journal.firstPosition());
         final List<SnapshotInfo> snapshots = store.list();
         if (snapshots != publishedSnapshots)

@@ -41,16 +41,16 @@ import io.synod.transport.aeron.Sleeper;
  */
 public final class Member implements AutoCloseable
 {
-    /** Name of the journal's directory in that of the member. */
+    /** The name of the journal's subdirectory in the data directory. */
     static final String JOURNAL = "journal";
 
     /**
-     * Number of segments that the feeder keeps mapped, so that subscriptions at different places do not map files again
-     * and again.
+     * The number of segments that the feeder keeps mapped, so that subscriptions at different positions do not keep
+     * remapping files.
      */
     private static final int FEEDER_PLACES = 8;
 
-    /** The space that a snapshot is given if its length is unknown. */
+    /** The space reserved for a snapshot of unknown length. */
     private static final int SHORT_SNAPSHOT_LENGTH = 128 << 10;
 
     final MemberConfig config;
@@ -65,10 +65,10 @@ public final class Member implements AutoCloseable
     private final int life;
     private volatile boolean isClosed;
     private volatile LiveOptions options;
-    /** Options that the replica's thread has not taken yet; null if it is up to date. */
+    /** New options that the replica thread has not picked up yet; null if there are none. */
     private final AtomicReference<LiveOptions> changed = new AtomicReference<>();
 
-    /** Opens the snapshots; the member does not take part yet. The caller closes the journal, after the member. */
+    /** Opens the snapshots; the member does not participate yet. The caller closes the journal, after the member. */
     public Member(
         final MemberConfig config, final MappedJournal journal, final MemberMetrics metrics, final MemberWiring wiring)
     {
@@ -82,12 +82,12 @@ public final class Member implements AutoCloseable
         links = new AeronResponseLinks(wiring, config);
         life = journal.life();
         snapshots = new MemberSnapshots(config, wiring.writers(), wiring.reports());
-        // The syncer's thread may make a file before the replica's thread says so.
+        // The syncer thread may create a file before the replica thread has set this reserve.
         journal.syncer().leave(snapshots.store.lackingReserve());
         snapshots.store.beforeEachFile(length -> journal.makeRoomToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }
 
-    /** Returns the members with which the replica in a directory has formed its log; empty if it has not. */
+    /** Returns the initial members of the replica in a directory; empty if its log has not formed. */
     public static long foundersOf(final Path directory)
     {
         final long[] digests = new MembersFile(directory).read();
@@ -99,10 +99,7 @@ public final class Member implements AutoCloseable
         return founders;
     }
 
-    /**
-     * Opens and recovers the journal. Its lock keeps a second process away from the directory, so this comes before
-     * all else.
-     */
+    /** Opens and recovers the journal. Call this first, because its lock keeps other processes out of the directory. */
     public static MappedJournal openJournal(final MemberConfig config)
     {
         return openJournal(config, null, false);
@@ -144,7 +141,7 @@ public final class Member implements AutoCloseable
     {
         final int id = config.memberId();
         final String address = config.members().address(id).endpoint();
-        // A directory that was restored has a log of its own: it must not come into a cluster that has gone on.
+        // A restored directory has its own history, so it must not join a running cluster.
         final boolean isRestored = restored.origin() != 0;
         final boolean autoReplace = config.start().autoReplace() && !isRestored;
         final MembershipFile file = new MembershipFile(config.directory());
@@ -166,8 +163,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * An agent, for a thread of its own, that forces the journal to disk and creates its files in advance. It calls
-     * {@code onForced} whenever more of the journal is on disk.
+     * Creates the agent, for a dedicated thread, that syncs the journal and preallocates its files. It calls
+     * {@code onForced} whenever the durable position advances.
      */
     public Agent newSyncer(final NanoClock clock, final Runnable onForced)
     {
@@ -175,8 +172,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * The syncer's thread, which sleeps while all records are forced. The replica's thread wakes it for records that it
-     * does not force itself.
+     * The syncer thread, which sleeps while all records are durable. The replica thread wakes it for records that it
+     * does not sync itself.
      */
     public Sleeper syncer()
     {
@@ -190,8 +187,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * An agent, for a thread of its own, that sends commands to subscribed clients. It calls {@code onWork} after it
-     * has done something, because there may be something to send then.
+     * Creates the agent, for a dedicated thread, that sends commands to subscribers. It calls {@code onWork} after any
+     * work, because there may then be frames to transmit.
      */
     public Agent newFeeder(final boolean isMachineHosted, final NanoClock clock, final Runnable onWork)
     {
@@ -215,8 +212,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * An agent, for a thread of its own, that applies the log to a state machine. The mailbox is the one given to
-     * {@link #newDuty}; {@code divergences} makes the exception for states that differ.
+     * Creates the agent, for a dedicated thread, that applies the log to a state machine. The mailbox is the one passed
+     * to {@link #newDuty}; {@code divergences} creates the exception for diverged states.
      */
     public Agent newApplier(
         final ReplicatedStateMachine machine,
@@ -227,7 +224,7 @@ public final class Member implements AutoCloseable
         return newApplier(entries(journal.newReader()), machine, mailbox, divergences, clock);
     }
 
-    /** As the other method of this name, with a given reader of the journal. */
+    /** Creates an applier that uses the given journal reader. */
     public Agent newApplier(
         final EntryReader reader,
         final ReplicatedStateMachine machine,
@@ -248,16 +245,16 @@ public final class Member implements AutoCloseable
         return new RevocableReader(entries(journal.newReader()));
     }
 
-    /** Says where the state machine is stuck in writing a snapshot; null if it is not. For any thread. */
+    /** Describes where the state machine is stuck writing a snapshot; null if it is not. Thread-safe. */
     public String snapshotStall()
     {
         return snapshots.writer.stall();
     }
 
     /**
-     * Says that this member's application no longer needs the commands up to a sequence, inclusive. For any thread.
+     * Declares that the application no longer needs the commands up to a sequence, inclusive. Thread-safe.
      *
-     * @throws IllegalStateException if something else decides what is kept.
+     * @throws IllegalStateException if a state machine or a retention limit controls truncation.
      */
     public void releaseThrough(final long sequence)
     {
@@ -301,7 +298,7 @@ public final class Member implements AutoCloseable
         waiters.onFault(fault);
     }
 
-    /** Uses these options from now on. For any thread that may wait for the disk. */
+    /** Applies new options. Any thread may call this; it may block on the disk. */
     public void use(final LiveOptions newOptions)
     {
         options = newOptions.withRetention(snapshots.fitted(newOptions.retention(), journal, isMachineHosted));
@@ -343,7 +340,7 @@ public final class Member implements AutoCloseable
         return life;
     }
 
-    /** Closes the streams to this log's clients. For the replica thread, once the feeder has stopped. */
+    /** Closes the streams to this log's clients. Call this on the replica thread, after the feeder has stopped. */
     public void closeStreams()
     {
         links.close();

@@ -13,12 +13,12 @@ import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
 
 /**
- * The configuration of a member of one log. The parts check themselves.
+ * The configuration of a member of one log. Each component validates itself.
  *
- * @param identity    of the log: its cluster and group.
- * @param live        what may change while the member runs.
- * @param start       how the member begins if its directory is empty.
- * @param readLeaseNs for how long a leader answers queries without asking a quorum; 0 to ask each time.
+ * @param identity    the log's cluster and group.
+ * @param live        the options that can change while the member runs.
+ * @param start       how the member starts if its directory is empty.
+ * @param readLeaseNs how long a leader answers queries without consulting a quorum; 0 to consult one each time.
  */
 public record MemberConfig(
     int memberId,

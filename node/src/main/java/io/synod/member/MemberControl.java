@@ -12,7 +12,7 @@ import io.synod.transport.client.MemberOrder;
 /** Lets other threads of the node read and change a replica's membership. No method blocks. */
 public final class MemberControl
 {
-    /** A change that is valid only for one membership. Null keeps the members, and only ends the epoch. */
+    /** A change that is valid only in one epoch. A null change keeps the members, and only starts a new epoch. */
     record Order(int epoch, MemberOrder change)
     {
     }
@@ -23,13 +23,15 @@ public final class MemberControl
     volatile boolean leadsFirst;
     volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
 
-    /** Returns the membership that the replica would restart with; null until it takes part. */
+    /** Returns the membership that the replica would restart with; null until it participates. */
     public Membership membership()
     {
         return durable;
     }
 
-    /** Returns the priority that an operator has given this member in that membership, or else its own option. */
+    /**
+     * Returns the priority that an operator set for this member in the durable membership, or else {@code ownPriority}.
+     */
     public int priority(final int ownPriority)
     {
         final int given = givenPriority;
@@ -37,8 +39,9 @@ public final class MemberControl
     }
 
     /**
-     * Has the replica propose a change at its next step, if it leads and its membership has this epoch. Leadership is
-     * transferred only to a voter that has caught up. Repeating an order that is still queued has no effect.
+     * Asks the replica to propose a change in its next iteration, if it leads and its membership has this epoch.
+     * Leadership is transferred only to a voter that has caught up. Repeating an order that is still queued has no
+     * effect.
      */
     public void change(final int epoch, final MemberOrder order)
     {

@@ -21,12 +21,12 @@ import io.synod.transport.PeerAdapter;
 import io.synod.transport.SnapshotAdapter;
 
 /**
- * The work of a member on the media driver's thread. At the first start it forms the cluster with the other members;
- * then the replica works. After an exception it must not be called again, because a step may be half done.
+ * A member's work on the media driver's thread. At first startup it forms the cluster with the other members, and then
+ * it runs the replica. It must not be called again after an exception, because an iteration may be half done.
  */
 public final class MemberDuty
 {
-    /** Greetings are taken from members of any id: the cluster may have more than this one was told of. */
+    /** Accepts greetings from any member id: the cluster may have more members than this one is configured with. */
     private static final long ANYBODY = -1;
 
     private final Member member;
@@ -43,7 +43,7 @@ public final class MemberDuty
     private volatile boolean isLeaving;
     private final boolean isFirstStart;
     private volatile long membersNotMet;
-    /** Less than 0 until the member takes part. */
+    /** Negative until the member participates. */
     private volatile long slotsAtStart = -1;
     private boolean isHandingOver;
     private boolean hasForced;
@@ -79,21 +79,21 @@ public final class MemberDuty
         admissions = new AdmissionAdapter(config.peerIdentity(), new AdmissionsNow());
     }
 
-    /** A step before the member takes part: meets the others and then replays the journal. May wait for the disk. */
+    /** One iteration before the member participates: contacts the peers, then replays the journal. May block. */
     public void begin(final long nowNs)
     {
         beginning.work(nowNs);
         form();
     }
 
-    /** The first half of a step, after the frames of peers and before those of clients. */
+    /** The first half of an iteration, after frames from peers and before frames from clients. */
     public int prepare(final long nowNs)
     {
         return beginning.work(nowNs) + (state == null ? 0 : state.onDurable());
     }
 
     /**
-     * The second half of a step: does the work of the replica, and sends responses. {@code timeNs} is the wall clock in
+     * The second half of an iteration: runs the replica and sends responses. {@code timeNs} is the wall clock in
      * nanoseconds since 1970, for replicated time.
      */
     public int doWork(final long nowNs, final long timeNs)
@@ -106,13 +106,13 @@ public final class MemberDuty
         return workCount;
     }
 
-    /** Lets pulses stand in for unchanged heartbeats. Call this before the first step. */
+    /** Lets pulses replace unchanged heartbeats. Call this before the first iteration. */
     public void stand(final StandingLinks newStanding)
     {
         standing = newStanding;
     }
 
-    /** After a step without work: for how long no step is needed, as in {@code Replica.restNs}. */
+    /** After an idle iteration: how long the next one can wait, as in {@code Replica.restNs}. */
     public long restNs()
     {
         return state == null || isLeaving ? 0 : state.restNs();
@@ -124,7 +124,7 @@ public final class MemberDuty
         return isLeader() ? state.undecidedSlots() : 0;
     }
 
-    /** Whether the last step had more to do than heartbeats: entries, queries, snapshots or a missing leader. */
+    /** Whether the last iteration involved more than heartbeats: entries, queries, snapshots or a missing leader. */
     public boolean isActive()
     {
         return state == null || isLeaving || state.isActive();
@@ -136,12 +136,12 @@ public final class MemberDuty
         return member.journal.tailPosition();
     }
 
-    /** Forces the journal if this member had no work and the media driver little. Returns 0 if nothing was forced. */
+    /** Syncs the journal if this member was idle and the media driver nearly so. Returns 0 if it did not sync. */
     public int force(final boolean isIdle)
     {
         if (hasForced)
         {
-            // The media driver has sent the vote meanwhile.
+            // By now the media driver has sent the vote that waited for the last fsync.
             member.journal.syncer().tryMark();
         }
         final boolean isForced = member.journal.durablePosition() >= member.journal.tailPosition();
@@ -165,8 +165,8 @@ public final class MemberDuty
             return 1;
         }
         final long missing = beginning.missing();
-        // If all are met but the cluster is not formed, one member knows another by an older directory, and tells it
-        // so. Keep the last members that were missing.
+        // If none is missing but the cluster has not formed, one member knows another by an older directory, and is
+        // notifying it. Keep the previous set.
         if (missing != MemberSet.EMPTY)
         {
             membersNotMet = missing;
@@ -213,7 +213,7 @@ public final class MemberDuty
         }
     }
 
-    /** Passes admissions to the part that is in charge of them now. */
+    /** Routes admission messages to the startup phase or, once formed, to the membership manager. */
     private final class AdmissionsNow implements Admissions
     {
         @Override
@@ -241,7 +241,7 @@ public final class MemberDuty
         }
     }
 
-    /** Takes a request, once the member takes part. Returns false if the frame must be passed again later. */
+    /** Handles a request, once the member participates. Returns false if the frame must be delivered again later. */
     public boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         return state.onClientFrame(buffer, offset, length);
@@ -275,7 +275,7 @@ public final class MemberDuty
         return member.options().logLevel();
     }
 
-    /** Call this when no step follows: releases the threads that wait for this member. */
+    /** Call this after the last iteration. Releases the threads that wait for this member. */
     public void onClose()
     {
         takingPart.countDown();
@@ -294,31 +294,31 @@ public final class MemberDuty
         return left;
     }
 
-    /** A latch that opens when the member takes part, or is closed. */
+    /** A latch that opens when the member starts to participate, or is closed. */
     public CountDownLatch takingPart()
     {
         return takingPart;
     }
 
-    /** Whether the cluster was not formed yet when this member started, so that it has to meet the others first. */
+    /** Whether the cluster had not formed when this member started, so that it must contact the others first. */
     public boolean isFirstStart()
     {
         return isFirstStart;
     }
 
-    /** Who has administered this member, and who was refused. */
+    /** The audit lines for administrative requests and denials. */
     public Audit audit()
     {
         return member.links.audit;
     }
 
-    /** The set of members that have not been heard yet; empty once this member takes part. */
+    /** The set of members that have not been heard from yet; empty once this member participates. */
     public long membersNotMet()
     {
         return membersNotMet;
     }
 
-    /** The last slot in the journal when the member began to take part; 0 if it was empty or is not read yet. */
+    /** The journal's last slot when the member began to participate; 0 if it was empty or has not been read yet. */
     public long slotsAtStart()
     {
         return Math.max(0, slotsAtStart);

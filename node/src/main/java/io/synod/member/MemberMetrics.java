@@ -82,7 +82,6 @@ public final class MemberMetrics
         counters[metric.ordinal()].setRelease(value);
     }
 
-    /** Counts one more. */
     void increment(final Metric metric)
     {
         set(metric, counters[metric.ordinal()].getPlain() + 1);
@@ -94,7 +93,7 @@ public final class MemberMetrics
         return counters[metric.ordinal()].get();
     }
 
-    /** Copies all that a status has in common with the metrics, so that the two cannot differ. */
+    /** Fills a status from the metrics, so that the two cannot disagree. */
     void copyTo(final MemberStatus status)
     {
         status.members = members;
@@ -144,7 +143,7 @@ public final class MemberMetrics
         return Math.max(0, System.currentTimeMillis() - get(time));
     }
 
-    /** Takes who the members are, as the option {@code members} says it. */
+    /** Publishes the membership, in the format of the option {@code members}. */
     void members(final String addresses)
     {
         if (!addresses.equals(members))
@@ -153,7 +152,7 @@ public final class MemberMetrics
         }
     }
 
-    /** Who the members are; empty until this one takes part. Not in shared memory. */
+    /** The membership; empty until this member participates. Not in shared memory. */
     public String members()
     {
         return members;
@@ -171,7 +170,7 @@ public final class MemberMetrics
         return namedLogs;
     }
 
-    /** The summary with the first problems and the greatest lags among the logs that a client may know of. */
+    /** The summary, limited to the worst problems and lags among the logs that a client may see. */
     NamedLogsStatus namedLogs(final Predicate<LogNote> isVisible)
     {
         final NamedLogsStatus all = namedLogs;
@@ -192,7 +191,7 @@ public final class MemberMetrics
         return placement;
     }
 
-    /** What is wrong with the member. For any thread; not in shared memory. */
+    /** The member's alarms. For any thread; not in shared memory. */
     public Alarms alarms()
     {
         return alarms;
@@ -210,19 +209,19 @@ public final class MemberMetrics
         return elections;
     }
 
-    /** How long the disk takes to force the journal. Not in shared memory, as the next two. */
+    /** The journal's fsync latency. Histograms are not in shared memory. */
     public Histogram forceTimes()
     {
         return forceTimes;
     }
 
-    /** How long commands wait, from their arrival at this leader until they are decided and their clients told. */
+    /** The time from a command's arrival at this leader until it is decided and acknowledged to the client. */
     public Histogram commandTimes()
     {
         return commandTimes;
     }
 
-    /** How long a peer takes to accept an entry of this leader: the way there and back, and its disk. */
+    /** How long a peer takes to accept an entry from this leader: the round trip plus the peer's disk. */
     public Histogram roundTimes(final int peer)
     {
         if (roundTimes.get(peer) == null)
@@ -247,7 +246,7 @@ public final class MemberMetrics
             .filter(link -> current == MemberSet.EMPTY || MemberSet.contains(current, link.peerId())).toList();
     }
 
-    /** The counter of a metric, for libraries that count by themselves. */
+    /** The counter of a metric, for libraries that update it directly. */
     public AtomicCounter counter(final Metric metric)
     {
         return counters[metric.ordinal()];

@@ -29,10 +29,10 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotEncoder;
 
-/** The files of a member's snapshots, and what its threads share to take, send and get them. */
+/** A member's snapshot files, and the state that its threads share to take, send and fetch snapshots. */
 final class MemberSnapshots implements AutoCloseable
 {
-    /** The reserve takes at most this part of the disk. */
+    /** The reserve is at most the disk size divided by this. */
     private static final int RESERVE_PART = 32;
 
     private static final int SESSION_LENGTH = 32;
@@ -44,7 +44,7 @@ final class MemberSnapshots implements AutoCloseable
     private final SnapshotMailbox mailbox = new SnapshotMailbox();
     final SnapshotThreads.Lane writer;
     private final SnapshotTurns turns;
-    /** Last sequence that the application needs no longer. */
+    /** The last sequence that the application has released. */
     final AtomicLong released = new AtomicLong();
 
     /** Opens the files. The member's journal must be locked already. */
@@ -60,26 +60,26 @@ final class MemberSnapshots implements AutoCloseable
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
 
-    /** What the newest snapshot says of the log. */
+    /** The log state in the newest snapshot. */
     LogState newestLog()
     {
         return SnapshotSections.newestLog(store);
     }
 
-    /** The part for the thread that may wait for the disk. */
+    /** Creates the courier, for the thread that may block on the disk. */
     SnapshotCourier newCourier(final boolean isMachineHosted)
     {
         return new SnapshotCourier(store, mailbox, isMachineHosted, reports);
     }
 
-    /** Sends backups, on the thread that may wait for the disk. */
+    /** Creates the backup sender, for the thread that may block on the disk. */
     BackupSender newBackupSender(final EntryReader log, final boolean isMachineHosted)
     {
         return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), isMachineHosted,
             config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
     }
 
-    /** Fits a retention to this member and its disk. Looks at the disk, and may wait for it. */
+    /** Adjusts a retention to this member and its disk size. May block on the disk. */
     RetentionConfig fitted(
         final RetentionConfig retention, final MappedJournal journal, final boolean isMachineHosted)
     {
@@ -87,8 +87,8 @@ final class MemberSnapshots implements AutoCloseable
     }
 
     /**
-     * Room for a snapshot without a state machine. That of a state machine takes the place of the one before it, which
-     * is of no use once the log is truncated behind the newest.
+     * The maximum size of a snapshot without a state machine. A state machine's snapshot needs no reserve: it can
+     * replace the previous one, which is useless once the log is truncated up to the newest.
      */
     private long longestSessions()
     {
@@ -111,7 +111,7 @@ final class MemberSnapshots implements AutoCloseable
         }
     }
 
-    /** The part for the replica's thread. */
+    /** Creates the log keeper, for the replica thread. */
     LogKeeper newKeeper(
         final RetentionConfig retention,
         final Replica replica,

@@ -11,8 +11,8 @@ import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.client.ClusterMembers;
 
 /**
- * Talks to the members of the present membership at their addresses, and looks for those that do not hear this one. A
- * named log uses the streams of log 0, and neither opens nor closes any.
+ * Keeps streams open to the current members, and looks for the members that do not hear from this one. A named log uses
+ * the streams of log 0, and neither opens nor closes any.
  */
 final class MemberStreams
 {
@@ -42,13 +42,13 @@ final class MemberStreams
         follow();
     }
 
-    /** Who the members are; null if that has not changed since the cluster was formed. */
+    /** The membership; null if it has not changed since the cluster was formed. */
     ClusterMembers members()
     {
         return members;
     }
 
-    /** The membership that the streams are for. */
+    /** The epoch of the membership that the streams are open for. */
     int followedEpoch()
     {
         return followedEpoch;
@@ -86,7 +86,7 @@ final class MemberStreams
         }
     }
 
-    /** Looks for members that do not hear this one. The name of one may have another address by now. */
+    /** Looks up the members that do not hear from this one again. Their host names may resolve differently by now. */
     void findPeers()
     {
         tried++;
@@ -105,10 +105,7 @@ final class MemberStreams
         }
     }
 
-    /**
-     * Sends to the address that the log has and to the one that this member was configured with, in turn. One of them
-     * may be that of a machine that is gone.
-     */
+    /** Alternates between a member's address in the log and its configured address, because either may be obsolete. */
     private void openInTurn(final int id)
     {
         final boolean isByLog = tried % (2 * INTERVALS_PER_ADDRESS) == 0;
@@ -122,7 +119,7 @@ final class MemberStreams
         }
     }
 
-    /** Sends to one that is no member, but asks this one something. */
+    /** Opens a stream to a non-member that has sent an application. */
     void openToStranger(final int id, final String address)
     {
         if (ownsStreams)
@@ -132,7 +129,7 @@ final class MemberStreams
         }
     }
 
-    /** Those that are members by now keep their streams. */
+    /** Closes the streams to silent non-members. Nodes that have since become members keep theirs. */
     void closeToStrangers(final IntPredicate isSilent)
     {
         for (int id = MemberSet.first(strangers); id != MemberSet.NOBODY; id = MemberSet.next(strangers, id))
@@ -149,7 +146,7 @@ final class MemberStreams
         }
     }
 
-    /** Whether a member hears this one. That this one hears it says nothing about the address that it is sent to. */
+    /** Whether a member hears from this one. Receiving from it does not prove that its address here is correct. */
     boolean isReached(final int id)
     {
         return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);

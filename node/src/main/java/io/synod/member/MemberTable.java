@@ -11,7 +11,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Quorum;
 
-/** The members as a table that can be changed: what a {@link MembershipDescriptor} has, by member id. */
+/** A mutable form of a {@link MembershipDescriptor}, indexed by member id. */
 final class MemberTable
 {
     private final long[] digests = new long[Long.SIZE];
@@ -21,7 +21,6 @@ final class MemberTable
     private long learners;
     private long nextVoters;
 
-    /** An empty table. */
     MemberTable()
     {
         Arrays.fill(addresses, "");
@@ -74,7 +73,7 @@ final class MemberTable
         return learners;
     }
 
-    /** The learners that are to vote when they have caught up. */
+    /** The learners that become voters once they have caught up. */
     long nextVoters()
     {
         return nextVoters;
@@ -90,7 +89,7 @@ final class MemberTable
         return digests[id];
     }
 
-    /** {@code host:port}; empty if nobody has said it. */
+    /** {@code host:port}; empty if unknown. */
     String address(final int id)
     {
         return addresses[id];
@@ -111,7 +110,7 @@ final class MemberTable
         return MemberSet.contains(learners, id);
     }
 
-    /** Which directory a member has, and where it is. */
+    /** Sets the digest of a member's data directory, and its address. */
     void set(final int id, final long digest, final String address)
     {
         digests[id] = digest;
@@ -160,7 +159,7 @@ final class MemberTable
         return false;
     }
 
-    /** The members whose address is known, as the option {@code members} says it. */
+    /** The members with a known address, in the format of the option {@code members}. */
     String addresses()
     {
         final StringBuilder text = new StringBuilder();

@@ -11,8 +11,9 @@ import io.synod.journal.StorageFault;
 import io.synod.transport.PeerIdentity;
 
 /**
- * The file {@code members}: the digests of the incarnations whose votes count. It is written once, when all members
- * have met for the first time and before this one takes part. A text file:
+ * The file {@code members}: the digests of the incarnations that may vote. It is written once, when the cluster forms
+ * and before this member participates. It is a text file:
+ *
  * <pre>
  *   synod-members 1
  *   0 91f0c2ba0e44d601
@@ -23,15 +24,15 @@ import io.synod.transport.PeerIdentity;
 record MembersFile(Path directory)
 {
     /**
-     * Stands for the directory of a member that has not come yet: the others have formed the cluster without it. So it
-     * has a vote that nobody can cast, like a member that has lost its disk, and gets its place as that one does.
+     * The digest of a member that was absent when the others formed the cluster. Like a member that has lost its disk,
+     * it counts as a voter but cannot vote, and it is admitted in the same way.
      */
     static final long NOT_MET = 1;
 
     private static final String NAME = "members";
     private static final String HEAD = "synod-members 1";
 
-    /** The digests by member id, 0 where there is no member; null if the members have not met yet. */
+    /** The digests by member id, 0 where there is no member; null if the cluster has not formed. */
     long[] read()
     {
         final Path path = directory.resolve(NAME);
@@ -87,7 +88,7 @@ record MembersFile(Path directory)
         }
     }
 
-    /** A file whose checksum is right was written by another release. */
+    /** An unreadable file with a valid checksum is not damaged: another release wrote it. */
     static StorageFault unreadable(final Path path, final List<String> lines)
     {
         final StorageFault fault =

@@ -15,8 +15,9 @@ import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Quorum;
 
 /**
- * The file {@code membership}: who the members are, if that has changed since the cluster was formed. The journal says
- * so too, but a member must know whom to talk to before it reads that. A text file:
+ * The file {@code membership}: the current membership, if it has changed since the cluster was formed. The journal has
+ * it too, but a member must know its peers before it replays the journal. It is a text file:
+ *
  * <pre>
  *   synod-membership 1
  *   formation 5d2c01f2
@@ -26,8 +27,8 @@ import io.synod.quorum.Quorum;
  *   3 03ee5d1f7a90b2c4 learner 8 10.0.0.4:20110
  *   crc 5e1f09aa
  * </pre>
- * A next voter is a learner that will vote when it has caught up. The word behind is the priority that an operator has
- * given the member; without one its own option counts.
+ * A next voter is a learner that becomes a voter once it has caught up. The word after the role is the priority that an
+ * operator set; {@code own} means that the member's own option applies.
  */
 record MembershipFile(Path directory)
 {
@@ -36,7 +37,7 @@ record MembershipFile(Path directory)
     private static final String NEXT_VOTER = "next-voter";
     private static final String HEAD = "synod-membership 1";
 
-    /** Null if the first membership is still in force. */
+    /** Returns null if the initial membership is still in effect. */
     KnownMembers read()
     {
         final Path path = directory.resolve(NAME);
@@ -86,7 +87,7 @@ record MembershipFile(Path directory)
             table.describe(Integer.parseInt(numbers[1]), quorum), Long.parseLong(numbers[3]), formation);
     }
 
-    /** For the first start of a member, which cannot go on without the file. */
+    /** For a member's first startup, which cannot continue without the file. */
     void write(final KnownMembers members)
     {
         final IOException refused = tryWrite(members);
@@ -97,8 +98,8 @@ record MembershipFile(Path directory)
     }
 
     /**
-     * For a member that takes part. Its log has the members too, so it goes on with the old file until there is room
-     * for the new one. Returns why it could not be written, or null if it was.
+     * For a running member. Its log has the membership too, so it can keep the old file until there is space for the
+     * new one. Returns the write error, or null on success.
      */
     IOException tryWrite(final KnownMembers members)
     {

@@ -31,25 +31,25 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * What a member does about its membership: knows who asks to be admitted, proposes what operators want, has learners
- * vote that take a place, and follows each change with its file. The rules are in the core
+ * Manages membership changes on a member: tracks applicants, proposes operators' changes, promotes the learners that
+ * replace voters, and writes each new membership to its file. The safety rules are in the core
  * ({@code docs/internals/protocol-membership.md} 11).
  */
 final class MembershipManager implements Admissions, Greetings
 {
     private static final long INTERVAL_NS = 1_000_000_000L;
 
-    /** How long a member must have been out of reach before its new address goes into the log. */
+    /** How long a member must have been unreachable before its new address is written to the log. */
     private static final long MOVED_NS = 2 * INTERVAL_NS;
 
-    /** How long a member must have been silent before another takes its place by itself. */
+    /** How long a member must have been silent before it is replaced automatically. */
     private static final long LOST_NS = 5 * INTERVAL_NS;
 
-    /** A removed member that hears nobody any more stops after this time; sooner if another one has told it. */
+    /** A removed member that hears from no voter stops after this time; sooner if a peer has confirmed the removal. */
     private static final long LONELY_NS = 60_000_000_000L;
     private static final long TOLD_NS = 5 * INTERVAL_NS;
 
-    /** A full disk may stay full for long, and each attempt waits for it. */
+    /** The retry interval for the file. A disk may stay full for a long time, and each attempt blocks. */
     private static final long REWRITE_NS = 1_000_000_000L;
 
     private final int memberId;
@@ -66,7 +66,7 @@ final class MembershipManager implements Admissions, Greetings
     private final long patienceNs;
     private final int windowSlots;
     private final BooleanSupplier hasOlderMember;
-    /** Members of a release that knows no changes, also if they are silent now. */
+    /** The members, even silent ones, whose release does not support membership changes. */
     private final LongSupplier oldSpeakers;
     private final Applicants applicants = new Applicants();
     private final MemberStreams streams;
@@ -75,11 +75,11 @@ final class MembershipManager implements Admissions, Greetings
     private final Consumer<Throwable> reports;
     private final Membership begun;
     private int writtenEpoch;
-    /** When the file may be written again after there was no room for it. */
+    /** When to retry after the file could not be written. */
     private long writableNs = Long.MIN_VALUE;
     private long triedNs;
     private long removedNs = Long.MAX_VALUE;
-    /** The newest membership of which another member has said that this one is not in it. */
+    /** The newest epoch in which, according to a peer, this node is not a member. */
     private int goneEpoch;
     private long nowNs;
     private MemberControl control;
@@ -117,7 +117,7 @@ final class MembershipManager implements Admissions, Greetings
         seenEpoch = group.epoch();
     }
 
-    /** Call this before the first step. */
+    /** Call this before the first iteration. */
     void obey(final MemberControl newControl)
     {
         control = newControl;
@@ -126,13 +126,13 @@ final class MembershipManager implements Admissions, Greetings
         isLeadingFirst = control.leadsFirst;
     }
 
-    /** Who the members are; null if that has not changed since the cluster was formed. */
+    /** The membership; null if it has not changed since the cluster was formed. */
     ClusterMembers members()
     {
         return streams.members();
     }
 
-    /** Who the members are, as the option {@code members} says it. */
+    /** The membership, in the format of the option {@code members}. */
     String addresses()
     {
         return members() == null ? configured : members().addresses();
@@ -148,7 +148,7 @@ final class MembershipManager implements Admissions, Greetings
         }
         if (group.epoch() != streams.followedEpoch() && now - seenNs >= patienceNs)
         {
-            // Not at once: whoever was removed or replaced has yet to hear of it.
+            // Delayed, so that a removed or replaced member can still learn of the change.
             streams.follow();
         }
         if (view.isRemoved() || isToldGone())
@@ -172,8 +172,8 @@ final class MembershipManager implements Admissions, Greetings
     }
 
     /**
-     * Does what the node's other threads have asked for. Call this after the replica's step: one that has slept knows
-     * only an old time before it, by which a transfer would time out at once.
+     * Executes the orders of the node's other threads. Call this after the replica's iteration: until then a replica
+     * that has slept has a stale time, and a leadership transfer would time out immediately.
      */
     int carryOutOrders()
     {
@@ -184,7 +184,7 @@ final class MembershipManager implements Admissions, Greetings
             isLeadingFirst = false;
             count += view.promisedBallot() == Ballot.NONE && replica.campaign() ? 1 : 0;
         }
-        // Not until the queue is empty: a caller that repeats its order would keep the thread from all other logs.
+        // Bounded, because a caller that repeats its order would otherwise starve the other logs.
         for (int left = control.orders.size(); left > 0; left--, count++)
         {
             carryOut(control.orders.remove());
@@ -192,7 +192,7 @@ final class MembershipManager implements Admissions, Greetings
         return count;
     }
 
-    /** A transfer holds up commands until the successor has the log, so it is not tried with one that lags. */
+    /** A leadership transfer blocks commands until the successor has the log, so a lagging successor is skipped. */
     private void carryOut(final MemberControl.Order order)
     {
         if (replica.role() != Role.LEADER || order.epoch() != group.epoch())
@@ -233,8 +233,8 @@ final class MembershipManager implements Admissions, Greetings
     }
 
     /**
-     * The next start may begin with a membership when the journal durably knows it to be decided. A removed member
-     * begins with the one that it belonged to: its promise may still be needed.
+     * Writes the membership for the next startup, once the journal durably records it as decided. A removed member
+     * keeps the last membership that it belonged to, because its promise may still be needed.
      */
     private void write()
     {
@@ -257,13 +257,13 @@ final class MembershipManager implements Admissions, Greetings
             refused, refused));
     }
 
-    /** If no leader hears this member, perhaps the others look for it at an old address. */
+    /** Without a leader, sends this member's address to the peers, which may be using an old one. */
     private void announceAddress()
     {
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            // Named logs have no addresses of their own: only a peer that ignores this member may have removed it.
+            // Named logs use the node's addresses. They apply only to silent peers, which may have removed them.
             if (!isNamed || !view.isHeard(id))
             {
                 sender.sendApplication(id, ownAddress, false);
@@ -271,7 +271,7 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
-    /** A learner that replaces a voter gets its vote as soon as possible, from whichever member leads then. */
+    /** The current leader promotes a learner that replaces a voter as soon as possible. */
     private void promoteNext()
     {
         final MemberTable table = table();
@@ -318,7 +318,7 @@ final class MembershipManager implements Admissions, Greetings
         }
         else if (wantsAnswer)
         {
-            // The members have changed since: nobody may begin with the first ones.
+            // The membership has changed, so the peer must not start with the initial one.
             sender.sendAdmission(from, group.fromSlot(), formation, group.description());
         }
     }
@@ -360,7 +360,7 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
-    /** A member that was removed while it was away would otherwise look for its leader for ever. */
+    /** Sends the membership to a non-member. A member removed while it was down would otherwise wait forever. */
     private void tellStranger(final int id)
     {
         if (applicants.isThere(id, nowNs) && applicants.waitedNs(id, nowNs) >= MOVED_NS)
@@ -370,7 +370,7 @@ final class MembershipManager implements Admissions, Greetings
         }
     }
 
-    /** A known member that is not where the log says has moved. */
+    /** Proposes the new address of a member that applies from an address other than the one in the log. */
     private void follow(final int id)
     {
         final MemberTable table = table();
@@ -385,20 +385,20 @@ final class MembershipManager implements Admissions, Greetings
     public void onAdmission(
         final int from, final long fromSlot, final long admittedFormation, final DirectBuffer description)
     {
-        // Who the members are is in this member's log, unless it is not one of them any more.
+        // Only a removal is news. A current member learns the membership from its log.
         if (admittedFormation == formation && Group.digestsIn(description)[memberId] != group.digest(memberId))
         {
             goneEpoch = Math.max(goneEpoch, MembershipDescriptor.epoch(description, 0));
         }
     }
 
-    /** Whether a peer has said that this member was removed. False once it was added again: then its log goes on. */
+    /** Whether a peer has reported that this member was removed. False once its log reaches a later epoch. */
     private boolean isToldGone()
     {
         return goneEpoch > group.epoch();
     }
 
-    /** Proposes what an operator wants. Returns the slot of the change, or a code of {@link Proposal}. */
+    /** Proposes an operator's change. Returns the slot of the change, or a code of {@link Proposal}. */
     long change(final MemberOrder order)
     {
         final int id = order.memberId();
@@ -461,8 +461,8 @@ final class MembershipManager implements Admissions, Greetings
             return Proposal.NO_CHANGE;
         }
         table.remove(id);
-        // Clients of all releases repeat the request after this code.
-        // The last voter has nowhere to move its replicas to, and the proposal is refused with that reason.
+        // Clients of all releases retry after MEMBERSHIP_OLD. The last voter skips the condition: its replicas have
+        // nowhere to move, and propose() rejects the removal with the real reason.
         final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
         return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }
@@ -471,12 +471,12 @@ final class MembershipManager implements Admissions, Greetings
     {
         if (!applicants.isThere(id, nowNs))
         {
-            // One that was admitted before, and has found the leader, asks no more.
+            // An admitted learner stops applying once it has found the leader.
             return table.isLearner(id) && view.isHeard(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
         if (MemberSet.contains(table.members(), id) && table.digest(id) == applicants.digest(id))
         {
-            // It is admitted already, and only asks where the leader is.
+            // Already admitted: it applies only to find the leader.
             return table.isLearner(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
         table.learn(id, isNextVoter);
@@ -484,7 +484,7 @@ final class MembershipManager implements Admissions, Greetings
         return propose(table, id);
     }
 
-    /** Whether this member will vote when the leader finds that it has caught up. */
+    /** Whether this member is a learner that becomes a voter once it has caught up. */
     boolean isNextVoter()
     {
         return MemberSet.contains(table().nextVoters(), memberId);

@@ -58,11 +58,11 @@ public enum Metric
     AWAITED_LINKS("awaitedLinks: 1 for each running voter that has had no two-way link since startup.", Unit.MEMBERS),
     LEADER_DECIDED_THROUGH("leaderDecidedThrough: Last slot that the leader has reported as decided.");
 
-    /** What a metric counts, and what that is called by Prometheus' rules. */
+    /** A metric's unit, with its suffix by Prometheus conventions. */
     public enum Unit
     {
         NUMBER(""), TOTAL("_total"), BYTES("_bytes"), BYTES_PER_SECOND("_bytes_per_second"),
-        /** Milliseconds since 1970, which Prometheus wants as seconds; 0 if it was never. */
+        /** Milliseconds since 1970, exported to Prometheus as seconds; 0 for never. */
         TIME("_timestamp_seconds"),
         /** One bit for each member. */
         MEMBERS("");
@@ -94,7 +94,7 @@ public enum Metric
         return label;
     }
 
-    /** What it tells, without its name. */
+    /** The label without the name. */
     public String help()
     {
         return label.substring(label.indexOf(": ") + 2);

@@ -14,7 +14,7 @@ import io.synod.transport.aeron.TransportDriver;
 public final class NodeStreams implements AutoCloseable
 {
     final ReplyStreams replies;
-    /** Only the feeder thread of the named logs sends on those that are shared. */
+    /** Only the named logs' feeder thread sends on the shared command streams. */
     final ReplyStreams commands;
     final Senders senders = new Senders();
     final NodeClients clients = new NodeClients();

@@ -12,12 +12,12 @@ import io.synod.journal.SharedDescriptors;
 import io.synod.journal.SystemErrors;
 
 /**
- * The file descriptors of this process, which are limited. Each client takes one, because it gets its answers through a
- * socket of its own. The journal must have some left: without its next file, no command can be stored.
+ * Tracks this process's file descriptors. Each client uses one, for the socket that sends its responses. Some must be
+ * left for the journal, which cannot store commands without its next file.
  */
 final class OpenFiles
 {
-    /** For the files of the journal and of snapshots, and for clients that are told that there is no room for them. */
+    /** For journal and snapshot files, and for sending rejections to excess clients. */
     private static final int RESERVE = 48;
 
     private static final Path LIMITS = Path.of("/proc/self/limits");
@@ -30,7 +30,7 @@ final class OpenFiles
     static final SharedDescriptors OF_NAMED_LOGS =
         new SharedDescriptors(Math.min(MAX_OF_NAMED_LOGS, limitOf(LIMITS) / NAMED_LOGS_PART));
 
-    /** How many descriptors this process has, and may have. Systems that do not tell count as having no limit. */
+    /** The number of open descriptors, and the limit. A system that reports no limit is treated as unlimited. */
     record Usage(int count, int limit)
     {
         boolean isCritical()
@@ -60,7 +60,7 @@ final class OpenFiles
         return SystemErrors.isOutOfDescriptors(refusal);
     }
 
-    /** As many clients as there are descriptors for, if that is less than the configuration allows. */
+    /** Lowers {@code maxConnections} to the number of available descriptors, if needed. */
     static DeskConfig limit(final DeskConfig desk, final Usage usage)
     {
         final int room = Math.max(1, usage.limit() - usage.count() - RESERVE);
@@ -80,7 +80,7 @@ final class OpenFiles
         }
         catch (final IOException | DirectoryIteratorException ex)
         {
-            // Not Linux, or there is no descriptor left for this look.
+            // Not Linux, or no descriptor is left to list the directory.
             return count;
         }
         return count;

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The release that this process runs, as the build has named it: the version, and the commit if it was known. */
+/** The running release, as named by the build: the version, and the commit if known. */
 public final class Release
 {
     /** As in {@code 0.1.0-SNAPSHOT+5d31bcc3}. */

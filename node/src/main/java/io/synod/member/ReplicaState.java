@@ -78,9 +78,7 @@ final class ReplicaState
     private long announcedThrough;
     private Role role = Role.FOLLOWER;
 
-    /**
-     * Replays the journal. {@code begun} has the members to begin with; the mailbox is null without a state machine.
-     */
+    /** Replays the journal. {@code begun} is the starting membership; the mailbox is null without a state machine. */
     ReplicaState(
         final Member member, final KnownMembers begun, final StrangerMessages strangers, final ApplierMailbox mailbox)
     {
@@ -183,7 +181,7 @@ final class ReplicaState
             return 0;
         }
         durablePosition = position;
-        // At once: with nothing else to do, nothing else is published, and what is not durable for long is an alarm.
+        // Published now: an idle replica publishes nothing else, and a stale value would raise an alarm.
         metrics.set(Metric.DURABLE_POSITION, position);
         replica.onDurable(position);
         return 1;
@@ -223,7 +221,7 @@ final class ReplicaState
         waiters.onStep(announcedThrough);
         isActive = isNews || hosted + passed + kept > 0 || view.acceptedThrough() > announcedThrough ||
             metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
-        // The applier is woken one step later, so that the driver first asks the peers whether this member still leads.
+        // For queries, wake the applier one iteration later, so that the driver first sends the leadership check.
         hasPassedQueries = passed > 0;
         if (mailbox != null && (isLeft || isAsked))
         {
@@ -249,33 +247,33 @@ final class ReplicaState
         replica.treatDemotionsAsRemovals();
     }
 
-    /** After a step without work: for how long no step is needed, as in {@link Replica#restNs}. */
+    /** After an idle iteration: how long the next one can wait, as in {@link Replica#restNs}. */
     long restNs()
     {
         // The applier's progress is read before the metrics, and the metrics can make the replica ready to lead.
         final long keeperNs = keeper.restNs();
-        // Without periodic heartbeats, a lost peer is no work that would publish the metrics.
+        // Without periodic heartbeats, losing a peer causes no work, so nothing else publishes the metrics.
         publish();
         final long hostedNs = host == null ? Replica.UNTIL_WOKEN : host.restNs();
         final long partsNs = Math.min(Math.min(keeperNs, hostedNs), Math.min(service.restNs(), membership.restNs()));
         return partsNs == 0 ? 0 : Math.min(partsNs, replica.restNs());
     }
 
-    /** Whether this member leads, and its commands need votes of others. */
+    /** Whether this member leads and needs other members' votes. */
     boolean needsVotes()
     {
         return replica.role() == Role.LEADER && MemberSet.size(group.voters()) > 1;
     }
 
-    /** Number of entries that a leader has proposed and are not decided. Means nothing if this member does not lead. */
+    /** The number of proposed entries that are not yet decided. Meaningful only on a leader. */
     long undecidedSlots()
     {
         return view.proposedThrough() - replica.decidedThrough();
     }
 
     /**
-     * Hands leadership to the peer that has the best priority, and among those has accepted most. False if this member
-     * does not lead, or hears no peer.
+     * Transfers leadership to the peer with the best priority, and among those the longest log. Returns false if this
+     * member does not lead, or hears from no peer.
      */
     boolean handOver()
     {
@@ -291,7 +289,7 @@ final class ReplicaState
         return best != MemberSet.NOBODY && replica.handOver(best) >= 0;
     }
 
-    /** Among equal peers each named log has its own choice, so that a node that stops spreads its logs. */
+    /** Ties are broken by a hash of the log id, so that a stopping node spreads its logs over its peers. */
     private boolean isBetter(final int peer, final int other)
     {
         if (rank(peer) != rank(other))
@@ -327,7 +325,7 @@ final class ReplicaState
         }
     }
 
-    /** Brings the metrics up to date. The status is copied from them, so this is where its numbers come from too. */
+    /** Updates the metrics, from which the status is also copied. */
     private void publish()
     {
         publishRole();
@@ -361,7 +359,7 @@ final class ReplicaState
         metrics.set(Metric.DECIDED_THROUGH, replica.decidedThrough());
     }
 
-    /** What the service asks the member. */
+    /** The callbacks of {@link ClientService}. */
     private final class Services implements MemberServices
     {
         @Override
@@ -375,7 +373,7 @@ final class ReplicaState
             status.voters = group.voters();
             status.epoch = group.epoch();
             status.durability = config.desk().durability();
-            // Unlike the metric, this names a leader that has fallen silent too.
+            // Unlike the metric, this names the leader even if it is silent.
             status.leaderBallot = replica.leaderBallot();
             status.faultySlots = journal.faultyCount();
             status.hasHole = view.hasHole();

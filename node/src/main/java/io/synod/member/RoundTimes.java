@@ -10,9 +10,9 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.protocol.MemberSet;
 
 /**
- * Measures, at a leader, how long commands wait from their arrival until they are decided and their clients told, and
- * how long each peer takes to accept entries. Keeps one note for each step of the replica's thread that has proposed
- * something, so that it costs the same for one command as for many.
+ * Measures latencies on a leader: from a command's arrival until it is decided and acknowledged, and until each peer
+ * accepts an entry. It keeps one sample (a "note") per iteration that proposed anything, so the cost does not depend on
+ * the number of commands.
  */
 final class RoundTimes
 {
@@ -25,15 +25,15 @@ final class RoundTimes
     private long[] slots;
     private long[] commands;
     private long[] times;
-    /** Number of notes that were ever made. */
+    /** The total number of notes made. */
     private long notes;
     private long decidedNotes;
-    /** Of each peer. */
+    /** Indexed by peer id. */
     private final long[] acceptedNotes = new long[Long.SIZE];
     private long lastSlot;
     private long lastCommands;
 
-    /** The notes grow if more slots than expected are undecided. */
+    /** The ring of notes grows if more slots than expected are undecided. */
     RoundTimes(final MemberMetrics metrics, final NanoClock clock, final int expectedSlots)
     {
         this.metrics = metrics;
@@ -45,7 +45,7 @@ final class RoundTimes
         times = new long[capacity];
     }
 
-    /** Forgets what was under way: this member has begun or ceased to lead. */
+    /** Discards the notes in flight, because this member has become or stopped being the leader. */
     void restart(final long proposedThrough, final long commandsTaken)
     {
         lastSlot = proposedThrough;
@@ -54,7 +54,7 @@ final class RoundTimes
         Arrays.fill(acceptedNotes, notes);
     }
 
-    /** Notes what this step has proposed, if it has. */
+    /** Adds a note if this iteration proposed anything. */
     void onProposed(final long proposedThrough, final long commandsTaken, final long nowNs)
     {
         if (proposedThrough > lastSlot)
@@ -84,7 +84,7 @@ final class RoundTimes
         return longer;
     }
 
-    /** Measures what was decided, and what peers have accepted since. */
+    /** Records the latencies of the slots that were decided, or accepted by peers, since the last call. */
     void onProgress(final long decidedThrough, final long peers, final IntToLongFunction acceptedThrough)
     {
         long nowNs = 0;
@@ -102,7 +102,7 @@ final class RoundTimes
         }
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            // Of a peer that is further behind than the notes reach back, the oldest are not known any more.
+            // For a peer that lags by more than the ring holds, the oldest notes have been overwritten.
             long note = Math.max(acceptedNotes[peer], notes - slots.length);
             final long through = note < notes ? acceptedThrough.applyAsLong(peer) : 0;
             while (note < notes && slots[(int)note & mask] <= through)

@@ -22,8 +22,8 @@ public final class SealedText
     }
 
     /**
-     * Writes a text with its checksum, atomically: after a crash the old file or the new one is there, complete. So it
-     * is after a failure too, and the same call may be made again.
+     * Writes a text with its checksum, atomically. After a crash or a failure, either the old file or the new one is
+     * complete, and the call can be repeated.
      */
     public static void store(final Path directory, final String name, final StringBuilder text)
         throws IOException

@@ -43,7 +43,7 @@ public final class SnapshotThreads
         return new Lane(reports);
     }
 
-    /** Notices stuck jobs, and starts others in their place. Call this regularly. */
+    /** Detects stuck jobs, and starts waiting jobs in their place. Call this regularly. */
     public void look(final long nowNs)
     {
         // Stack traces and reports are slow, and the replica thread takes the lock to add a job.
@@ -85,7 +85,7 @@ public final class SnapshotThreads
     {
         private final Lane lane;
         private final Runnable work;
-        /** Null while the job waits, as is the next field. */
+        /** Null while the job is queued, as is the watch. */
         private Thread thread;
         private CallWatch watch;
 
@@ -133,7 +133,7 @@ public final class SnapshotThreads
             {
                 if (work instanceof SnapshotWork snapshot && snapshot.holdsMachine())
                 {
-                    // Its log applies nothing while it waits.
+                    // First in the queue, because its log applies nothing until it has run.
                     waiting.addFirst(new Job(this, work));
                 }
                 else

@@ -2,11 +2,11 @@
 package io.synod.member;
 
 /**
- * How a member with an empty directory begins.
+ * How a member with an empty directory starts.
  *
- * @param isJoining        whether it asks a cluster that exists to admit it.
- * @param autoReplace      whether it takes its old place, without an operator, if its directory was lost.
- * @param startsByMajority whether a majority of the members may form the cluster, without the others.
+ * @param isJoining        whether it applies to an existing cluster for admission.
+ * @param autoReplace      whether it replaces its old self, without an operator, if its directory was lost.
+ * @param startsByMajority whether a majority of the members may form the cluster without the rest.
  * @param listenNs         how long a member that is alone in its list listens for others before it forms a cluster.
  */
 public record StartRules(boolean isJoining, boolean autoReplace, boolean startsByMajority, long listenNs)

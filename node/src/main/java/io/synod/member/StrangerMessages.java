@@ -4,8 +4,8 @@ package io.synod.member;
 import io.synod.transport.AdmissionSender;
 
 /**
- * What a member says to members that do not know it yet: hellos tell who it is and whom it knows, admissions ask for a
- * place or grant one.
+ * The senders of messages to members that do not know this one yet. Hellos carry its identity and the identities that
+ * it knows; admission messages request or grant membership.
  */
 record StrangerMessages(Formation.Voice hellos, AdmissionSender admissions)
 {

@@ -9,7 +9,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.journal.Syncer;
 import io.synod.transport.client.AlarmKind;
 
-/** The thread that forces the journal to disk, and creates its files in advance. */
+/** The agent that syncs the journal to disk and preallocates its files. */
 final class SyncerAgent implements Agent
 {
     private final Syncer syncer;
@@ -17,9 +17,9 @@ final class SyncerAgent implements Agent
     private final int memberId;
     private final Alarms alarms;
     private final Runnable onForced;
-    /** The alarm that was raised last; null while the journal has room. */
+    /** The last alarm raised; null while the journal has space. */
     private AlarmKind told;
-    /** The reason that this alarm gives. It changes with the free space. */
+    /** The cause in that alarm. It changes with the free space. */
     private String reportedRefusal;
 
     SyncerAgent(
@@ -51,7 +51,7 @@ final class SyncerAgent implements Agent
         return workCount;
     }
 
-    /** What the journal lacks may change while it has no next file. */
+    /** Updates the alarm. The reason why the next file cannot be created may change over time. */
     private void tellRoom()
     {
         final String refusal = syncer.refusal();

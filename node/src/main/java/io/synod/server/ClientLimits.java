@@ -4,14 +4,14 @@ package io.synod.server;
 import java.util.Map;
 
 /**
- * How much clients may append in a second, each for itself. The name is the one in their keys.
+ * Rate limits for appends, per client and second. Clients are identified by the name in their credentials.
  *
- * @param commands by name, and for all other names by {@link #OTHERS}; those without an entry have no limit.
- * @param bytes    the same.
+ * @param commands commands per second by name, with {@link #OTHERS} as the default; no entry means no limit.
+ * @param bytes    bytes per second, in the same form.
  */
 public record ClientLimits(Map<String, Long> commands, Map<String, Long> bytes)
 {
-    /** No client has this name. */
+    /** The key of the default limit. No client has this name. */
     public static final String OTHERS = "*";
     public static final ClientLimits NONE = new ClientLimits(Map.of(), Map.of());
 
@@ -22,25 +22,25 @@ public record ClientLimits(Map<String, Long> commands, Map<String, Long> bytes)
         bytes = Map.copyOf(bytes);
     }
 
-    /** Whether nobody has a limit. */
+    /** Whether there are no limits. */
     public boolean isEmpty()
     {
         return commands.isEmpty() && bytes.isEmpty();
     }
 
-    /** The most commands of a client in a second; 0 for any number. */
+    /** A client's limit in commands per second; 0 for unlimited. */
     long commandsOf(final String client)
     {
         return of(client, commands);
     }
 
-    /** The most bytes of a client in a second; 0 for any number. */
+    /** A client's limit in bytes per second; 0 for unlimited. */
     long bytesOf(final String client)
     {
         return of(client, bytes);
     }
 
-    /** Members, and those who are served without keys, have no name. */
+    /** Members and clients without credentials have no name, and no limit. */
     private static long of(final String client, final Map<String, Long> limits)
     {
         return client.isEmpty() ? 0 : limits.getOrDefault(client, limits.getOrDefault(OTHERS, 0L));

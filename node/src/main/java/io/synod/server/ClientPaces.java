@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Holds back clients that append more than {@link ClientLimits} allow, however many connections they have. What is held
- * back stays in the client's stream, like commands for which there is no room. Has no clock; the replica's thread.
+ * Throttles clients that exceed their {@link ClientLimits}, across all their connections. Throttled commands stay in
+ * the client's stream, as under back pressure. Runs on the replica thread, and has no clock.
  */
 final class ClientPaces
 {
-    /** After a silence a client may catch up on so much of it: commands come in frames, and are taken at intervals. */
+    /** The burst that a client may send after a pause, because commands arrive in frames and are read at intervals. */
     private static final long BURST_NS = 100_000_000L;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long TELL_AFTER_NS = 60 * SECOND_NS;
@@ -19,12 +19,12 @@ final class ClientPaces
     private final Map<String, Pace> byName = new HashMap<>();
     private ClientLimits limits = ClientLimits.NONE;
 
-    /** What one client may do, and since when it has had to wait. */
+    /** One client's limits and throttling state. */
     private static final class Pace
     {
         private final long commandsPerSecond;
         private final long bytesPerSecond;
-        /** When the commands that were taken, and their bytes, are within the limit. */
+        /** The times at which the accepted commands, and their bytes, are within the limit again. */
         private long commandsDueNs;
         private long bytesDueNs;
         private long heldNs;
@@ -47,14 +47,14 @@ final class ClientPaces
         }
     }
 
-    /** All may begin anew with these limits. */
+    /** Sets new limits, and resets the state of all clients. */
     void use(final ClientLimits newLimits)
     {
         limits = newLimits;
         byName.clear();
     }
 
-    /** Whether there are limits at all. */
+    /** Whether there are no limits at all. */
     boolean isOff()
     {
         return limits.isEmpty();
@@ -72,9 +72,9 @@ final class ClientPaces
     }
 
     /**
-     * Whether a client may append now. A long command may exceed the limit; it is waited for afterwards.
+     * Whether a client may append now. A long command may exceed the limit, and the client then waits longer.
      *
-     * @param log gets a line about each client that is held back, once a minute.
+     * @param log gets a line about each throttled client, at most once a minute.
      */
     boolean mayAppend(final String client, final long nowNs, final Consumer<String> log)
     {
@@ -101,12 +101,12 @@ final class ClientPaces
         pace.bytesDueNs = Pace.dueNs(pace.bytesDueNs, nowNs, length, pace.bytesPerSecond);
     }
 
-    /** Number of clients that had to wait in the last second. */
+    /** The number of clients that were throttled in the last second. */
     int held(final long nowNs)
     {
         if (byName.isEmpty())
         {
-            // Every step with work asks, and the iterator would be garbage.
+            // Avoids allocating an iterator, since every busy iteration calls this.
             return 0;
         }
         int held = 0;

@@ -26,10 +26,10 @@ import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * Serves the clients of a member: hands their requests to the replica, and sends them the replies. It keeps no list of
- * pending commands: a command is acknowledged when the session table at {@code decidedThrough} has it, so nothing has
- * to be undone when leadership is lost. Other requests for entries of the log are {@link PendingProposal}s. Runs on the
- * replica's thread. Has no sockets and no clock.
+ * Serves a member's clients: passes their requests to the replica, and sends the replies. It keeps no list of pending
+ * commands. A command is acknowledged once the session table at {@code decidedThrough} has it, so nothing has to be
+ * undone when leadership is lost. Other requests that need a log entry are {@link PendingProposal}s. Runs on the
+ * replica thread, with no sockets and no clock.
  */
 public final class ClientService implements RequestInbox
 {
@@ -55,7 +55,7 @@ public final class ClientService implements RequestInbox
     /**
      * Starts without clients.
      *
-     * @param services what clients want of the member beside its log.
+     * @param services serves the requests that do not concern the log itself.
      */
     public ClientService(
         final Replica replica,
@@ -107,7 +107,7 @@ public final class ClientService implements RequestInbox
             return 0;
         }
         final boolean watchesSessions = replica.role() == Role.LEADER && replica.sessions().openSessions() > 0;
-        // Often enough that the timeouts do not take the rest for a pause of the process, and start again.
+        // Often enough that the timeouts do not mistake the sleep for a process pause, which would reset them.
         return watchesSessions || connections.size() > 0 ?
             config.sessionTimeoutNs() / STEPS_PER_TIMEOUT : Replica.UNTIL_WOKEN;
     }
@@ -120,7 +120,7 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    /** Sets how much clients may append to all logs together from now on. Only log 0 determines that. */
+    /** Sets the clients' rate limits, which cover all logs together. Only log 0 sets them. */
     public void limits(final ClientLimits limits)
     {
         if (!isNamedLog)
@@ -129,7 +129,7 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    /** Number of clients that had to wait in the last second, because they append more than they may. */
+    /** The number of clients that were throttled in the last second. */
     public int heldClients()
     {
         return paces.held(nowNs);
@@ -166,9 +166,10 @@ public final class ClientService implements RequestInbox
     }
 
     /**
-     * Sets which cluster this is. Clients that come from an earlier one end their sessions, which are not in this log.
+     * Sets the cluster's formation id. Clients of an earlier cluster then end their sessions, which are not in this
+     * log.
      *
-     * @param formation the same on all members, and another number for each cluster that was formed.
+     * @param formation the same on all members, and different for each cluster that is formed.
      */
     public void formation(final long formation)
     {
@@ -206,7 +207,7 @@ public final class ClientService implements RequestInbox
         if (connection != null)
         {
             connection.isStateDue = true;
-            // Commands have a stream of their own: those of the next session may have come before this.
+            // Commands use a separate stream, so the next session's commands may have overtaken this keep-alive.
             final boolean isLate = replies.isClosed(sessionId) && replica.sessions().isOpen(connection.sessionId);
             if (sessionId > 0 && !isLate)
             {
@@ -237,7 +238,7 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    /** The connection on which a message has just come; null for a stranger. */
+    /** Records activity on a connection, and returns it; null if it is unknown. */
     private Connection heard(final long connectionId)
     {
         return connections.heard(connectionId);
@@ -256,7 +257,7 @@ public final class ClientService implements RequestInbox
         connections.wake(connection);
     }
 
-    /** In place of a reply: the state says who leads, and the client asks that one. */
+    /** Sends the member's state instead of a reply. It names the leader, which the client then asks. */
     private static boolean tellState(final Connection connection)
     {
         connection.isStateDue = true;
@@ -376,7 +377,7 @@ public final class ClientService implements RequestInbox
         {
             return true;
         }
-        // What comes again was counted before.
+        // Retransmitted commands have already been counted.
         final boolean isPaced =
             !paces.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
         if (isPaced && !paces.mayAppend(services.client(), nowNs, heldBack))
@@ -420,7 +421,7 @@ public final class ClientService implements RequestInbox
         return isNamedLog;
     }
 
-    /** A refusal takes the place of the command in the log, so that a later leader does not do what was refused. */
+    /** A rejection replaces the command in the log, so that a later leader cannot execute the rejected command. */
     private long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -455,7 +456,7 @@ public final class ClientService implements RequestInbox
         }
         else if (result == Proposal.REQUEST_GAP || result == Proposal.JOURNAL_FULL)
         {
-            // A gap may be the result of an earlier request for which the journal had no room.
+            // The gap may come from an earlier request that did not fit into the journal.
             connection.isStateDue |= replica.isJournalFull();
             connection.isExpectedDue = true;
             watch.onHeard(sessionId, nowNs);
@@ -505,7 +506,7 @@ public final class ClientService implements RequestInbox
         final Connection connection = heard(connectionId);
         if (connection != null)
         {
-            // If there is no room the answer is lost, and the client asks again.
+            // Under back pressure the response is dropped, and the client asks again.
             positions.tellNext(connection, nonce, after);
         }
     }
@@ -597,14 +598,14 @@ public final class ClientService implements RequestInbox
     }
 
     /**
-     * Sends the reply of the state machine to the client, if it is connected to this member: now, or when it has room.
+     * Sends the state machine's reply to the client, if it is connected to this member. Queues it under back pressure.
      *
-     * @param sequence  of the command; 0 if the replies up to this request are lost.
-     * @param buffer    copied before the call returns, unless the reply is longer than
-     *                  {@link io.synod.transport.client.MachineReplies#MAX_PART_LENGTH}: then it must never change.
-     * @param length    of the reply; may be 0.
-     * @return false if too many replies wait for this client: the caller must offer the same one again before it
-     * applies the next command.
+     * @param sequence the command's sequence; 0 if the replies up to this request are lost.
+     * @param buffer   copied before the call returns, unless the reply is longer than {@link
+     *                 io.synod.transport.client.MachineReplies#MAX_PART_LENGTH}: then it must never change.
+     * @param length   the reply's length; may be 0.
+     * @return false if the client's queue is full. The caller must then offer the same reply again before it applies
+     *     the next command.
      */
     public boolean onResult(
         final long sessionId,
@@ -619,12 +620,11 @@ public final class ClientService implements RequestInbox
     }
 
     /**
-     * Sends what the state machine answers to a query. If the client is gone, or too many answers wait for it, the
-     * answer is lost: the client asks again.
+     * Sends the state machine's answer to a query. If the client is gone or its queue is full, the answer is dropped,
+     * and the client asks again.
      *
-     * @param result       the last command that the state has; or a code of
-     *                     {@link io.synod.transport.client.MachineReplies}.
-     * @param buffer       with the answer; as that of {@link ClientService#onResult}.
+     * @param result the last applied sequence, or a code of {@link io.synod.transport.client.MachineReplies}.
+     * @param buffer holds the answer, as in {@link ClientService#onResult}.
      */
     public void onMachineAnswer(
         final long connectionId,
@@ -638,14 +638,14 @@ public final class ClientService implements RequestInbox
         if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length) &&
             connection.version >= MachineReplies.PARTS_SINCE_VERSION)
         {
-            // This comes behind the answers that have taken the room.
+            // Queued after the answers that have filled the queue.
             answer(connection, nonce, AnswerPart.QUERY, MachineReplies.AGAIN, buffer, offset, 0);
         }
     }
 
     /**
-     * Sends an answer of the state machine, or keeps it until the client has room. False if it has none for more. A
-     * client of an earlier release that cannot take it is told that there is none.
+     * Sends or queues an answer of the state machine. Returns false if the client's queue is full. A client of an
+     * earlier release that cannot receive the answer gets an error code instead.
      */
     private boolean answer(
         final Connection connection,
@@ -671,7 +671,7 @@ public final class ClientService implements RequestInbox
             services.onReplyRefused();
         }
         final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
-        // The first version has no word for it, and its clients wait for no answers.
+        // Version 0 has no message for this, and its clients do not wait for answers.
         return connection.version == 0 ||
             connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
     }

@@ -10,17 +10,17 @@ import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyOutbox;
 
-/** The state of the connection to one client, with the answers that are due to it. */
+/** The state of one client connection, with the responses that are due to it. */
 final class Connection
 {
     final long connectionId;
-    /** The process that it belongs to: connections of one process share a channel and a stream for answers. */
+    /** Identifies the client process, whose connections share a response channel and stream. */
     final String client;
     final ReplyOutbox answers;
     final WaitingReplies results;
     final DroppedCommands dropped = new DroppedCommands();
     final int refusal;
-    /** Of the schema that the client speaks. */
+    /** The client's schema version. */
     final int version;
     long heardNs;
     /** When the channel to the client was opened. */
@@ -30,14 +30,11 @@ final class Connection
     boolean isBusy;
     boolean isStateDue = true;
 
-    /** The members that the client was told of last. */
+    /** The membership that was last sent to the client. */
     ClusterMembers toldMembers;
 
     long sessionId;
-    /**
-     * The leader's ballot for which the two request ids below hold: taken by the replica, and acknowledged to the
-     * client.
-     */
+    /** The ballot for which the next two request ids are valid: the last proposed, and the last acknowledged. */
     long takenBallot;
     long takenThrough;
     long ackedThrough;
@@ -62,7 +59,7 @@ final class Connection
         this.refusal = refusal;
     }
 
-    /** Sends the status of the member, and before it what is not in the same message. */
+    /** Sends the member's status, preceded by the parts that need separate messages. */
     void tell(final long nonce, final MemberStatus status)
     {
         if (!status.members.isEmpty() && status.members.length() <= MemberStatus.MAX_LIST_LENGTH)
@@ -93,9 +90,9 @@ final class Connection
     }
 
     /**
-     * Takes a request for an entry of the log. If it has come before, that one goes on.
+     * Adds a request that needs a log entry. A retry continues the earlier request.
      *
-     * @param holds whether the reply to that one may be sent once more.
+     * @param holds whether the earlier request's result may be sent again.
      */
     void request(final PendingProposal request, final LongPredicate holds)
     {
@@ -155,8 +152,8 @@ final class Connection
     }
 
     /**
-     * Takes note of the ballot at which a request comes. At a new ballot, counting starts anew at this request: other
-     * leaders may have acknowledged earlier ones, which is not known here, so nothing may wait for them.
+     * Records the ballot at which a request arrives. At a new ballot, counting restarts at this request. Other leaders
+     * may have acknowledged the earlier requests, so nothing here may wait for them.
      */
     void lead(final long ballot, final long requestId)
     {

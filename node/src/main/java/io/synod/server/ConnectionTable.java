@@ -17,10 +17,10 @@ final class ConnectionTable
     /** A failed response channel is opened again at most once a second: each attempt may do a DNS lookup. */
     private static final long REOPEN_AFTER_NS = 1_000_000_000L;
 
-    /** How often it looks for dead clients while others are refused. */
+    /** The minimum interval between sweeps for dead clients while the connection limit is reached. */
     private static final long MAKE_ROOM_AFTER_NS = 100_000_000L;
 
-    /** Connections that are looked after in one step, so that a new leader with thousands of them keeps up. */
+    /** The most connections served in one iteration, so that a new leader with thousands of them stays responsive. */
     private static final int TOLD_PER_STEP = 256;
 
     private final ResponseLinks links;
@@ -30,13 +30,13 @@ final class ConnectionTable
     private final List<Connection> busy = new ArrayList<>();
     private final NodeClients clients;
     private int served;
-    /** Where the next step goes on in the list of busy ones, downwards. */
+    /** Where the next iteration resumes in the busy list, which is traversed backward. */
     private int nextBusy;
     private boolean hasStarted;
     private long nowNs;
     private long sweptNs;
     private long roomMadeNs = Long.MIN_VALUE / 2;
-    /** Number of attempts to connect while as many clients as the limit allows were connected. */
+    /** The number of connection attempts rejected at the limit. */
     private long refusedClients;
 
     ConnectionTable(final ResponseLinks links, final NodeClients clients, final long timeoutNs)
@@ -58,8 +58,8 @@ final class ConnectionTable
     }
 
     /**
-     * The connection on which a message has just come; null if it is unknown. A client that does not read its results
-     * counts as silent once there is no room for more, because the state machine waits for it.
+     * Records activity on a connection, and returns it; null if it is unknown. A client whose result queue is full
+     * counts as silent, because it stalls the state machine.
      */
     Connection heard(final long connectionId)
     {
@@ -82,7 +82,7 @@ final class ConnectionTable
         return refusedClients;
     }
 
-    /** Serves a client that connects, or tells it that there is no room. */
+    /** Accepts a connection, or reports that the connection limit is reached. */
     void connect(
         final long connectionId,
         final int repliesStreamId,
@@ -143,7 +143,7 @@ final class ConnectionTable
         return bySession.get(sessionId);
     }
 
-    /** Sends an answer of the state machine, or keeps it for the client. False if there is no room. */
+    /** Sends or queues an answer of the state machine. Returns false if the queue is full. */
     boolean answer(
         final Connection connection,
         final long source,
@@ -196,7 +196,7 @@ final class ConnectionTable
         }
     }
 
-    /** Makes the member's state due to each client. */
+    /** Schedules the member's state to be sent to every client. */
     void wakeAll()
     {
         for (final Connection connection : byId.values())
@@ -223,16 +223,15 @@ final class ConnectionTable
         }
         if (busy.size() <= TOLD_PER_STEP)
         {
-            // The next step begins with another one: they may share a stream that has no room for all.
+            // Rotate the start for fairness: the connections may share a stream that is too full for all of them.
             nextBusy = Math.max(0, nextBusy - 1);
         }
         return workCount;
     }
 
     /**
-     * Drops at intervals the clients that were silent for the timeout, and those whose response channel has failed.
-     * After a pause of this thread, and at its start, the timeout begins anew for all, because no message could be
-     * read.
+     * Periodically drops the clients that have timed out, or whose response channel has failed. All timeouts restart at
+     * startup and after a pause of this thread, because no message could be read meanwhile.
      */
     void onTime(final long now)
     {
@@ -255,13 +254,13 @@ final class ConnectionTable
     }
 
     /**
-     * Whether one more connection of a client can be served. At the limit, drops those that were silent for half the
-     * timeout, which is many keep-alives: a client that reconnects must not lose its session because a dead one takes
-     * its place.
+     * Whether one more connection of a client can be served. At the limit, this first drops the connections that were
+     * silent for half the timeout, which is many keep-alives. A reconnecting client must not lose its session because a
+     * dead connection occupies its place.
      */
     private boolean makeRoom(final String client, final int maxClients)
     {
-        // Not for each of the thousands of appenders that a process may have: that would cost the leader its time.
+        // Rate-limited, because a process may have thousands of appenders, and a sweep for each would stall the leader.
         if (!clients.hasRoom(client, maxClients) && nowNs - roomMadeNs >= MAKE_ROOM_AFTER_NS)
         {
             roomMadeNs = nowNs;

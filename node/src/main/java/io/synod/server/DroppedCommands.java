@@ -9,7 +9,7 @@ final class DroppedCommands
 {
     private static final long FIRST_DELAY_NS = 1_000_000L;
     private static final long MAX_DELAY_NS = 256_000_000L;
-    /** The client may have got an earlier leader's acknowledgement, and then never resends the first one. */
+    /** A timeout, because a client that got an earlier leader's acknowledgement never resends the first one. */
     private static final long PATIENCE_NS = 500_000_000L;
 
     /** The id of the first one; 0 if there are none. */
@@ -43,7 +43,7 @@ final class DroppedCommands
         return first != 0;
     }
 
-    /** A new command was taken, or the session or the leader has changed. */
+    /** Called when a new command was accepted, or the session or the leader has changed. */
     void clear()
     {
         first = 0;

@@ -16,7 +16,10 @@ import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SessionEnd;
 
-/** Sends a client what is due to it, all computed from the decided log. What finds no room is sent in a later step. */
+/**
+ * Sends the responses that are due to a client, all derived from the decided log. Under back pressure they are sent in
+ * a later iteration.
+ */
 final class DueReplies
 {
     private final Replica replica;
@@ -43,15 +46,15 @@ final class DueReplies
         workCount += connection.workProposals(replica);
         if (connection.isAckDue() && connection.results.hasRoomBehindLongOnes())
         {
-            // First, because the parts of a long answer take all the room that the client has.
+            // Acknowledge first, because the parts of a long answer would fill the client's stream.
             workCount += tellAcks(connection);
         }
         if (!connection.results.isEmpty())
         {
             workCount += connection.results.send();
         }
-        // A client that has no room for results gets no acknowledgements. Else it would send further requests, whose
-        // results fill up the memory kept for it.
+        // Withhold acknowledgements while results are queued. Otherwise the client would send more requests, whose
+        // results would fill its queue.
         if (connection.isAckDue() && connection.results.isEmpty())
         {
             workCount += tellAcks(connection);
@@ -77,8 +80,8 @@ final class DueReplies
     }
 
     /**
-     * Whether a session is closed for good: its first entry is decided, but it is not in the session table. Before the
-     * entry is decided, a missing session may still be opened.
+     * Whether a session is closed permanently: its first entry is decided, but it is not in the session table. Until
+     * that entry is decided, a missing session may still open.
      *
      * @param sessionId the slot of its first entry.
      * @return false if it is open, or this member does not know yet.
@@ -94,8 +97,8 @@ final class DueReplies
     }
 
     /**
-     * The answer to a client with too many unacknowledged requests. If acknowledgements are due, they make room for the
-     * request; else requests before it are missing.
+     * The code for a request beyond the in-flight limit. If acknowledgements are due, they will free capacity for it;
+     * otherwise earlier requests are missing.
      */
     long tooMany(final Connection connection, final long sessionId)
     {

@@ -19,16 +19,16 @@ public interface Feeds
         // Only named logs count credit.
     }
 
-    /** Runs a search soon, on a thread that may wait for the disk. */
+    /** Queues a search for a thread that may block on the disk. */
     void search(TimeSearch search);
 
     /** Closes a subscription. */
     void unsubscribe(long connectionId, long subscriptionId);
 
     /**
-     * Sends a backup of the log to a client. Asking again has no effect while it is sent.
+     * Sends a backup of the log to a client. A repeated request has no effect while it is being sent.
      *
-     * @param leastSlot must be decided before it begins.
+     * @param leastSlot the slot that must be decided before the backup starts.
      */
     void backUp(long connectionId, long backupId, long leastSlot, long bytesPerSecond);
 }

@@ -7,7 +7,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.transport.client.ClusterMembers;
 
-/** Notices when leadership or the members change: then clients turn to the next leader at once. */
+/** Detects a change of leader or membership, so that clients can be notified immediately. */
 final class LeaderNews
 {
     private final Replica replica;

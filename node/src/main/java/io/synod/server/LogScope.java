@@ -66,7 +66,7 @@ public final class LogScope
             this == CATALOG ? party.grants().allowEverywhere(right) : party.grants().allow(right, name);
     }
 
-    /** What the state machine is told. */
+    /** The caller's identity and rights, as the state machine sees them. */
     Caller callerOf(final Sender sender, final boolean isCommand)
     {
         return this == DEFAULT ? sender.caller() :

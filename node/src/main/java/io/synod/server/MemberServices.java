@@ -11,7 +11,7 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
-/** What clients want of the member beside its log: its status, snapshots, changes of members, answers once more. */
+/** The member's services to clients beyond appending: status, snapshots, membership changes, queries and replies. */
 @FunctionalInterface
 public interface MemberServices
 {
@@ -19,8 +19,8 @@ public interface MemberServices
     void fill(MemberStatus status);
 
     /**
-     * Whether a member takes part that does not know entries with the position of a subscription. It would refuse them,
-     * and two such members would hold up the log for good.
+     * Whether a member runs a release without subscription position entries. It would reject them, and two such members
+     * would block the log permanently.
      *
      * @return true until the last one is upgraded.
      */
@@ -29,19 +29,19 @@ public interface MemberServices
         return false;
     }
 
-    /** The lowest version of the protocol among the members; 0 while one of them has not been heard. */
+    /** The lowest protocol version among the members; 0 until all have been heard from. */
     default int clusterVersion()
     {
         return Integer.MAX_VALUE;
     }
 
-    /** Whose the session is to be that a client asks for just now, as {@link Sender#owner}; 0 for anybody's. */
+    /** The owner of the session being opened, as in {@link Sender#owner}; 0 if any client may use it. */
     default long sessionOwner()
     {
         return 0;
     }
 
-    /** The name in the keys of who sends the present command; empty for members, and without keys. */
+    /** The name in the current sender's credentials; empty for members, and without a key file. */
     default String client()
     {
         return "";
@@ -65,16 +65,16 @@ public interface MemberServices
         // There is no audit log.
     }
 
-    /** A client has to wait, because it appends more than {@link ClientLimits} allow. */
+    /** Takes a log line about a client that is throttled for exceeding its {@link ClientLimits}. */
     default void onHeldBack(final String line)
     {
-        // Nobody writes a log.
+        // Not logged by default.
     }
 
     /**
-     * Who the members are.
+     * The current membership.
      *
-     * @return null if that has not changed since the cluster was formed; else another object after each change.
+     * @return null if it has not changed since the cluster was formed; otherwise a new object after each change.
      */
     default ClusterMembers members()
     {
@@ -82,9 +82,9 @@ public interface MemberServices
     }
 
     /**
-     * Changes a member, if this one leads.
+     * Proposes a membership change, if this member leads.
      *
-     * @param order what is to be done with which member.
+     * @param order the change and the member that it affects.
      * @return the slot of the change, which is not decided yet; or a code of {@link io.synod.protocol.Proposal}.
      */
     default long changeMember(final MemberOrder order)
@@ -93,7 +93,7 @@ public interface MemberServices
     }
 
     /**
-     * What is appended in the place of a command that the state machine has no room for.
+     * The substitute to append for a command that would exceed the state machine's size limit.
      *
      * @return null to append the command itself.
      */
@@ -103,9 +103,9 @@ public interface MemberServices
     }
 
     /**
-     * A client has all answers of the state machine up to a request.
+     * Called when a client confirms that it has the state machine's answers up to a request.
      *
-     * @param throughRequest the last of them.
+     * @param throughRequest inclusive.
      */
     default void onRepliesTaken(final long sessionId, final long throughRequest)
     {
@@ -113,22 +113,19 @@ public interface MemberServices
     }
 
     /**
-     * A client wants every answer of the state machine from a request on, also those that were given before.
+     * Called when a client asks for all of the state machine's answers from a request on, including earlier ones.
      *
-     * @param fromRequest the first one whose answer it lacks.
+     * @param fromRequest the first request whose answer it lacks.
      */
     default void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
-        // Without a state machine nobody answers.
+        // Without a state machine there are no answers.
     }
 
-    /**
-     * An answer of the state machine was too long for a client of an earlier release, which was told that there is
-     * none.
-     */
+    /** Called when an answer was too long for a client of an earlier release, which got an error code instead. */
     default void onReplyRefused()
     {
-        // Nobody writes a log.
+        // Not logged by default.
     }
 
     /**
@@ -145,14 +142,14 @@ public interface MemberServices
         final int offset,
         final int length)
     {
-        // Nobody answers.
+        // There is no state machine by default.
     }
 
     /**
-     * Takes a snapshot for a client, which asks again until it is written.
+     * Takes a snapshot for a client, which repeats its request until the snapshot is written.
      *
-     * @param nonce of its order.
-     * @return how far the snapshot is, or why there is none.
+     * @param nonce identifies the request.
+     * @return the snapshot's progress, or why there is none.
      */
     default SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {

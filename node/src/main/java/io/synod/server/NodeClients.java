@@ -4,19 +4,19 @@ package io.synod.server;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.Object2ObjectHashMap;
 
-/** What the logs of a node count together, because the limits for clients apply per node. For the replica thread. */
+/** The client counts that all logs of a node share, because client limits apply per node. For the replica thread. */
 public final class NodeClients
 {
-    /** Number of connections above the limit that get a refusal; further ones get no answer. */
+    /** The number of connections above the limit that get a rejection; further ones get no response. */
     static final int REFUSED_ROOM = 16;
 
     /**
-     * Time for which there are no more refusals than that. A channel that was closed keeps its socket for two seconds,
-     * and refused clients try again at once: together they could take all file descriptors.
+     * The period for that number of rejections. A closed channel keeps its socket for two seconds, and rejected clients
+     * retry immediately, so together they could use up all file descriptors.
      */
     private static final long REFUSALS_NS = 3_000_000_000L;
 
-    /** The limit of clients is that of processes, each of which may have many connections. This is one for all. */
+    /** The limit on all connections together. The configured limit counts processes, which may have many each. */
     private static final int MAX_CONNECTIONS = 1 << 16;
 
     final ClientPaces paces = new ClientPaces();
@@ -46,7 +46,7 @@ public final class NodeClients
         }
     }
 
-    /** Whether one more client can be told that there is no room. */
+    /** Counts a rejection, and returns whether it may be sent. */
     boolean countRefusal(final long nowNs)
     {
         if (nowNs - refusalsNs >= REFUSALS_NS)

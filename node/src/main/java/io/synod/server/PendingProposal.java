@@ -9,13 +9,13 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 
 /**
- * A client's request for an entry of the log: to open a session, to save the position of a subscription, or to change
- * the members. It is proposed, and the client gets the reply when the entry is decided. If this member stops leading
- * before, the client has to ask the next leader.
+ * A client's request for a log entry: to open a session, save a subscription's position, or change the membership. The
+ * client gets the reply once the entry is decided. If this member loses leadership before that, the client must ask the
+ * next leader.
  */
 final class PendingProposal
 {
-    /** A connection has one request of each kind at a time; a newer one takes the place of the last. */
+    /** A connection has at most one request of each kind; a newer one replaces the older. */
     enum Kind
     {
         SESSION, POSITION, MEMBERS
@@ -34,11 +34,11 @@ final class PendingProposal
     private boolean isAnswered;
 
     /**
-     * Takes a request, which is proposed by the first {@link #work}.
+     * Creates a request, which the first {@link #work} proposes.
      *
-     * @param nonce    of the request, which the client repeats until it has the reply.
+     * @param nonce    identifies the request, which the client repeats until it has the reply.
      * @param proposer proposes the entry; returns its slot, or a code of {@link Proposal}.
-     * @param reply    sends the client the slot of the decided entry, or a code; returns false if there is no room.
+     * @param reply    sends the client the decided slot or a code; returns false under back pressure.
      */
     PendingProposal(final Kind kind, final long nonce, final LongSupplier proposer, final LongPredicate reply)
     {
@@ -54,9 +54,9 @@ final class PendingProposal
     }
 
     /**
-     * The client asks again. It gets the same reply if that still holds; else the entry is proposed again.
+     * Handles a retry. The client gets the same reply if it is still valid; otherwise the entry is proposed again.
      *
-     * @param holds whether the result may be told once more.
+     * @param holds whether the result is still valid.
      */
     void repeat(final LongPredicate holds)
     {

@@ -12,13 +12,13 @@ import io.synod.transport.client.SavedPosition;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-/** Saves the positions of named subscriptions for clients, and tells where they are. */
+/** Saves and reports the positions of named subscriptions. */
 record PositionReplies(Replica replica, MemberServices services)
 {
     /** Proposes a position. Returns the slot of the entry, or a code of {@link Proposal}. */
     long propose(final String name, final long nextSequence, final Claimant claimant)
     {
-        // If such entries are in the log already, that member lacks them anyway, and refusing more would help nobody.
+        // If the log already has such entries, the older member is stuck anyway, and rejecting more would not help.
         if (services.hasOlderMember() && replica.positions().size() == 0)
         {
             return Proposal.OLDER_MEMBER;
@@ -40,7 +40,7 @@ record PositionReplies(Replica replica, MemberServices services)
         return replica.assignSubscription(bytes(name), 0, name.length(), owner);
     }
 
-    /** Tells where a subscription is now, or why its position was not saved. */
+    /** Sends a subscription's position, or why it was not saved. */
     boolean tell(final Connection connection, final long nonce, final String name, final long result)
     {
         if (result < 0)
@@ -52,7 +52,7 @@ record PositionReplies(Replica replica, MemberServices services)
             nonce, position(name, replica.positions().find(nameBytes, 0, nameBytes.capacity())), 0);
     }
 
-    /** Tells the position of the first name behind another one, in ascending order. */
+    /** Sends the position of the next name after the given one, in ascending order. */
     void tellNext(final Connection connection, final long nonce, final String after)
     {
         final int i = replica.positions().findNext(bytes(after));

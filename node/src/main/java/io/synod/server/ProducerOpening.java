@@ -18,7 +18,7 @@ final class ProducerOpening
     /** The first version of the protocol between members that has producers. */
     private static final int SINCE_VERSION = 4;
 
-    /** How long a request waits for a member that the leader has not heard yet. */
+    /** How long a request waits for a member that the leader has not heard from yet. */
     private static final long PATIENCE_NS = 5_000_000_000L;
 
     private final Replica replica;

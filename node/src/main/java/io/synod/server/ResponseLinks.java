@@ -33,7 +33,7 @@ public interface ResponseLinks
         return false;
     }
 
-    /** What all logs of the node count together. Called once. */
+    /** The client counts that all logs of the node share. Called once. */
     default NodeClients clients()
     {
         return new NodeClients();

@@ -24,7 +24,7 @@ import io.synod.transport.keys.Party.Right;
  */
 public final class RightsCheck implements RequestInbox
 {
-    /** Owner of a session that this member has not decided yet: nobody may use it here. */
+    /** The owner of a session that this member has not decided yet. No client may use it here. */
     public static final long UNDECIDED = -1;
 
     /** See {@link io.synod.StateLimit#authorize}. */
@@ -65,16 +65,16 @@ public final class RightsCheck implements RequestInbox
     private final Consumer<String> refusals;
     private final Consumer<String> reasons = this::refuse;
     private final Substitutes.Check commands = (buffer, offset, length) -> authorized(buffer, offset, length, true);
-    /** Of the request that is being checked. */
+    /** The sender of the request being checked. */
     private Sender sender;
 
     /**
-     * Checks for a member.
+     * Creates the check for a member.
      *
      * @param senders    supplies the sender of the current request.
      * @param authorizer the state machine's check of commands and queries.
-     * @param orders     gets a line for each order of an administrator.
-     * @param refusals   gets a line for each rejected request.
+     * @param orders     gets an audit line for each administrative request.
+     * @param refusals   gets an audit line for each rejected request.
      */
     public RightsCheck(
         final RequestInbox next,
@@ -105,7 +105,7 @@ public final class RightsCheck implements RequestInbox
         return scope == LogScope.DEFAULT ? "" : " on " + scope;
     }
 
-    /** Begins the check of a request: whether it came with the credentials that opened its connection. */
+    /** Starts checking a request. Returns whether it has the credentials that opened its connection. */
     private boolean begin(final long connectionId)
     {
         sender = senders.get();
@@ -141,7 +141,7 @@ public final class RightsCheck implements RequestInbox
             refuse("credentials with a prefix cannot read the log");
     }
 
-    /** The request to pass on in the place of this one; null if none. */
+    /** The request or its substitute; null if it is rejected. */
     private DirectBuffer authorized(
         final DirectBuffer request, final int offset, final int length, final boolean isCommand)
     {
@@ -384,7 +384,7 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onChangeMember(final long connectionId, final long nonce, final MemberOrder order)
     {
-        // Where a log's replicas are concerns the whole cluster.
+        // The placement of a log's replicas affects the whole cluster.
         if (begin(connectionId) && (mayChangeMembers() || refuse("it may not change members")) &&
             mayAdminister("change of members: " + order))
         {

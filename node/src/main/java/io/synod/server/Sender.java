@@ -80,21 +80,21 @@ public final class Sender
         return owner;
     }
 
-    /** What the state machine of the default log is told. */
+    /** The caller, as the default log's state machine sees it. */
     Caller caller()
     {
         return caller;
     }
 
-    /** What the catalog is told. The prefix is the prefix of log names, or else the text of all grants. */
+    /** The caller, as the catalog sees it. The prefix is the prefix of log names, or else the text of all grants. */
     Caller catalogCaller()
     {
         return catalogCaller;
     }
 
     /**
-     * What the state machine of a named log is told. A consumer is confined to its groups, unless other grants allow
-     * all such requests. A group's commands have conditions, so these must give {@code read} as well.
+     * The caller, as a named log's state machine sees it. A consumer is confined to its groups, unless other grants
+     * allow all such requests. A group's commands have conditions, so those grants must include {@code read}.
      */
     Caller callerOn(final String log, final boolean isCommand)
     {
@@ -112,7 +112,10 @@ public final class Sender
         return targets;
     }
 
-    /** The client confirms such a write with a query. In the form of release 0.1.0 it has equal rights everywhere. */
+    /**
+     * Also needs {@code read}, because the client confirms such a write with a query. Credentials in the format of
+     * release 0.1.0 have the same rights on all their logs.
+     */
     private boolean mayWriteTo(final String log)
     {
         return party.grants().allow(Right.APPEND, log) &&
@@ -155,7 +158,7 @@ public final class Sender
         }
     }
 
-    /** Whether these credentials may use what has this recorded owner; 0 stands for anybody. */
+    /** Whether these credentials match a recorded owner; 0 matches all credentials. */
     boolean owns(final long recorded)
     {
         return recorded == owner || recorded == (owner & LOWER_HALF) || recorded == 0;

@@ -9,9 +9,8 @@ import io.synod.replica.Replica;
 import io.synod.session.SessionTable;
 
 /**
- * Closes the sessions of silent clients, on the leader. It does so by an entry of the log, so that a session ends at
- * the same place on every member, and only if this leader still leads when the entry is decided. A new leader starts
- * the timeout of all sessions when it begins to lead.
+ * Expires the sessions of silent clients, on the leader. Expiry is a log entry, so a session ends at the same slot on
+ * every member, and a deposed leader cannot expire it. A new leader restarts the timeouts of all sessions.
  */
 final class SessionWatch
 {
@@ -43,7 +42,7 @@ final class SessionWatch
     /** Closes expired sessions at intervals, and drops closed ones. */
     int work(final long nowNs)
     {
-        // After a pause of this thread the timeout begins anew, because the messages of the pause are not read yet.
+        // Restart the timeouts after a pause of this thread, because messages sent meanwhile are still unread.
         final boolean stoodStill = nowNs - workedNs >= timeoutNs / 2;
         workedNs = nowNs;
         if (stoodStill || replica.leaderBallot() != ledBallot)

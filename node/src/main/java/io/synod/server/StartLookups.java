@@ -11,9 +11,9 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.StartFound;
 
 /**
- * Tells clients where a subscription starts. The end of the log and the position of a name are a linearizable read at
- * the leader. Any member finds a time, on the feeder's thread. A connection has one lookup at a time. A client repeats
- * its request until it has the result, so a lookup that cannot be completed is simply dropped.
+ * Looks up where a subscription starts. The end of the log and the position of a name are linearizable reads on the
+ * leader. Any member can search for a time, on the feeder thread. A connection has one lookup at a time. A client
+ * repeats its request until it has the result, so a lookup that cannot be completed is simply dropped.
  */
 final class StartLookups
 {

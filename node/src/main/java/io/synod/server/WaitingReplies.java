@@ -14,15 +14,15 @@ import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.ReplyOutbox;
 
 /**
- * Answers of the state machine that wait until one client has room, in order. Takes memory only while some wait. Long
- * ones are sent in parts, as many at a time as the client's stream has room for.
+ * Queues the state machine's answers to one client under back pressure, in order. It uses memory only while answers are
+ * queued. Long answers are sent in parts, as fast as the client's stream accepts them.
  */
 final class WaitingReplies
 {
-    /** Room for a thousand short results: the default limit of requests in flight. */
+    /** Enough for a thousand short results, the default limit of requests in flight. */
     static final int MAX_BYTES = 1 << 24;
 
-    /** In place of a sequence: the answers up to this request are no longer kept. */
+    /** Instead of a sequence: the answers up to this request are no longer retained. */
     static final long LOST = 0;
 
     private static final int HEADER_LENGTH = 32;
@@ -32,14 +32,16 @@ final class WaitingReplies
     private static final int IDLE_BYTES = 1 << 16;
 
     private final ReplyOutbox answers;
-    /** Of each answer source, request id (0 for a query), result, and the bytes or the length of a long one. */
+    /**
+     * Each record has the source, request id (0 for a query), result, and the bytes, or the length of a long answer.
+     */
     private final ExpandableRingBuffer ring = new ExpandableRingBuffer(0, MAX_BYTES, false);
     private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
     private final ExpandableRingBuffer.MessageConsumer sender = this::send;
     private final ArrayDeque<DirectBuffer> longOnes = new ArrayDeque<>(1);
     private final AnswerPart part = new AnswerPart();
     private int longBytes;
-    /** Of the first long one. */
+    /** The progress of the first long answer. */
     private int sentLength;
     private int sentParts;
     private boolean isFull;
@@ -55,15 +57,15 @@ final class WaitingReplies
         return ring.isEmpty();
     }
 
-    /** Whether a result was refused. Ends when no more than half of the room is in use. */
+    /** True from when a result is rejected until the queue is at most half full. */
     boolean isFull()
     {
         return isFull;
     }
 
     /**
-     * Whether the client may be told of further commands although answers wait. Long ones always do, and a client that
-     * wants them has few under way.
+     * Whether acknowledgements may be sent although answers are queued. Long answers are always queued, and a client
+     * that expects them keeps few requests in flight.
      */
     boolean hasRoomBehindLongOnes()
     {
@@ -71,11 +73,11 @@ final class WaitingReplies
     }
 
     /**
-     * Sends an answer, or keeps it behind those that wait. A long one is not copied: its bytes must never change.
+     * Sends an answer, or queues it. A long answer is not copied, so its bytes must never change.
      *
-     * @param source    session of the command, or nonce of the query.
-     * @param requestId of the command; {@link AnswerPart#QUERY} for a query.
-     * @param result    sequence of the command, or {@link #LOST}; or the result of a query.
+     * @param source    the command's session, or the query's nonce.
+     * @param requestId the command's request id; {@link AnswerPart#QUERY} for a query.
+     * @param result    the command's sequence, {@link #LOST}, or the result of a query.
      */
     boolean add(
         final long source,
@@ -97,7 +99,7 @@ final class WaitingReplies
         // unused.
         if (ring.size() + 2 * recordLength + longBytes + (isLong ? length : 0) > MAX_BYTES)
         {
-            // What a query finds out is asked for again, so nobody waits for this client.
+            // A dropped query is retried by the client, so it does not stall the state machine.
             isFull |= requestId != AnswerPart.QUERY;
             return false;
         }
@@ -118,15 +120,14 @@ final class WaitingReplies
         return ring.append(scratch, 0, ringLength);
     }
 
-    /** Sends as many as the client has room for. Returns the number of messages. */
+    /** Sends as many answers as the client's stream accepts. Returns the number of messages. */
     int send()
     {
         sentParts = 0;
         final int sent = ring.consume(sender, Integer.MAX_VALUE);
         if (sent > 0)
         {
-            // Not after the first one sent: a client that takes a result now and then would hold up all others for
-            // ever.
+            // Hysteresis: a client that reads a result now and then could otherwise stall all others forever.
             isFull &= ring.size() + longBytes > MAX_BYTES / 2;
         }
         return sent + sentParts;
@@ -167,7 +168,7 @@ final class WaitingReplies
             answers.sendResult(source, requestId, result, buffer, offset, length);
     }
 
-    /** Goes on with the first long one. False if there is no room for the rest of it. */
+    /** Continues sending the first long answer. Returns false if a part is left. */
     private boolean sendParts(final long source, final long requestId, final long result)
     {
         final DirectBuffer answer = longOnes.peek();

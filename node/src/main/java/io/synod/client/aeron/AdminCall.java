@@ -7,11 +7,11 @@ import java.util.function.Predicate;
 import io.synod.client.AdminRequests;
 
 /**
- * What an administrator wants of a connection. The thread that polls the connection runs both parts, and cancels the
+ * An administrative call on a connection. The thread that polls the connection runs both functions, and cancels the
  * request when the call is over.
  *
- * @param begin  makes the request, if there is one.
- * @param isOver asked after each poll.
+ * @param begin  sends the request, if there is one.
+ * @param isOver tested after each poll.
  */
 public record AdminCall(Consumer<AdminRequests> begin, Predicate<RemoteClient> isOver)
 {

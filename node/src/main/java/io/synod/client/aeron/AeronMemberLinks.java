@@ -15,8 +15,8 @@ import io.synod.transport.client.RequestOutbox;
 public final class AeronMemberLinks implements MemberLinks
 {
     /**
-     * Fills one datagram on loopback. On Ethernet it is cut into datagrams of equal length, which UDP offload sends in
-     * one system call whatever the lengths of the commands.
+     * Fills one datagram on loopback. On Ethernet it is split into datagrams of equal length, which UDP offload sends
+     * in one system call, regardless of the commands' lengths.
      */
     private static final int MAX_BATCH_LENGTH =
         (32 << 10) - DataHeaderFlyweight.HEADER_LENGTH - RequestEncoder.APPEND_HEAD_LENGTH;
@@ -30,7 +30,7 @@ public final class AeronMemberLinks implements MemberLinks
     private long connectionId;
     private int commandsStreamId;
     private boolean isNew;
-    /** What a member has said last; null before. */
+    /** The membership that a member last reported; null until then. */
     private ClusterMembers told;
 
     AeronMemberLinks(final SharedChannels shared, final LogRoute route)
@@ -40,8 +40,8 @@ public final class AeronMemberLinks implements MemberLinks
     }
 
     /**
-     * Uses a new connection id, which no member knows. Until {@link #settle} no member seems to be connected: so the
-     * client notices that it has to connect again, also if others have reached the members in the meantime.
+     * Switches to a new connection id, which no member knows. Until {@link #settle} all links appear down, so that the
+     * client reconnects even if other connections have reached the members meanwhile.
      */
     void use(final ClientIdentity newIdentity, final long newConnectionId, final int newCommandsStreamId)
     {
@@ -51,7 +51,7 @@ public final class AeronMemberLinks implements MemberLinks
         commandsStreamId = newCommandsStreamId;
     }
 
-    /** Goes to these members from now on. Those that it went to before stay connected. */
+    /** Sets the members to use from now on. Links to the previous members stay open. */
     void goTo(final long all)
     {
         final int[] ids = new int[MemberSet.size(all)];
@@ -92,7 +92,7 @@ public final class AeronMemberLinks implements MemberLinks
     {
         if (route == null)
         {
-            // A member says who the members are before it says which cluster it is.
+            // A member reports the membership before the formation id, so it is already known here.
             shared.news().replace(formation, told);
         }
     }
@@ -127,7 +127,7 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int maxBatchLength(final int memberId)
     {
-        // If another thread drives the transport, commands are sent without a poll, so none waits for others.
+        // If another thread drives the transport, commands are sent without a poll, so they are not batched.
         return shared.isDrivenByPolls() ? Math.min(MAX_BATCH_LENGTH, shared.maxCommandLength()) : 0;
     }
 

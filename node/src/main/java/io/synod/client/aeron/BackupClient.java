@@ -18,7 +18,7 @@ import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
-/** Gets a backup of a member's log. One thread, which does all the work while it waits. */
+/** Downloads a backup of a member's log. The calling thread does all the work while it waits. */
 public final class BackupClient implements AutoCloseable
 {
     private static final long REPEAT_NS = 200_000_000L;
@@ -32,7 +32,7 @@ public final class BackupClient implements AutoCloseable
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
 
-    // The present attempt.
+    // The current attempt.
     private int memberId;
     private long backupId;
     private BackupWriter writer;
@@ -41,7 +41,7 @@ public final class BackupClient implements AutoCloseable
     private IOException failure;
     private boolean isConfirmed;
 
-    /** Takes a connection for itself, which it closes, and the greatest rate at which the member may send. */
+    /** Takes ownership of the connection. {@code bytesPerSecond} is the maximum rate at which the member may send. */
     public BackupClient(final ClientConnection connection, final long bytesPerSecond)
     {
         this.connection = connection;
@@ -83,10 +83,11 @@ public final class BackupClient implements AutoCloseable
     /**
      * Copies the log of a member.
      *
-     * @param leastSlot the backup reaches this slot at least: the member waits until it is decided there.
-     * @param into      an open writer; what it has is forgotten first.
-     * @param isStopped asked now and then whether to give up.
-     * @return null if all is written, but not finished yet. Otherwise why this member cannot give it: ask another one.
+     * @param leastSlot the slot that the backup must reach; the member waits until it has decided it.
+     * @param into      an open writer; its contents are discarded first.
+     * @param isStopped polled periodically to cancel the copy.
+     * @return null if everything was written; the caller then finishes the writer. Otherwise the reason why this member
+     *     failed, and the caller should try another.
      * @throws IOException if the file cannot be written.
      */
     public String copy(
@@ -94,7 +95,7 @@ public final class BackupClient implements AutoCloseable
         throws IOException
     {
         begin(from, into);
-        // The reply is the first part, in the stream of commands.
+        // The reply is the first part of the backup, on the command stream.
         core.admin().ask(from, REPEAT_NS, (member, nonce) -> member.sendAskBackup(backupId, leastSlot, bytesPerSecond),
             Void.class, (member, reply) -> false);
         while (!writer.isComplete() && refusal == null && failure == null)
@@ -137,7 +138,7 @@ public final class BackupClient implements AutoCloseable
         heardNs = clock.nanoTime();
     }
 
-    /** Takes the next parts. While those before still wait to be written, the member waits too. */
+    /** Polls the next parts, unless the writer is full, which applies back pressure to the member. */
     private int takeParts(final long nowNs)
     {
         try
@@ -169,7 +170,6 @@ public final class BackupClient implements AutoCloseable
         }
     }
 
-    /** Takes the parts of the file. */
     private final class Parts implements CommandsInbox
     {
         @Override

@@ -10,8 +10,8 @@ import io.synod.transport.aeron.Daemon;
 
 /**
  * Polls the appenders, queriers and subscriptions that their application polls rarely. Connecting takes many round
- * trips, and members drop a client that is silent, so these would otherwise make no progress. The caretaker never calls
- * a handler, and stays away from a handle that is polled often. Its daemon thread runs while there are handles.
+ * trips, and members drop silent clients, so these handles would otherwise make no progress. The caretaker never calls
+ * a handler, and skips handles that are polled often. Its daemon thread runs while there are handles.
  */
 final class Caretaker
 {
@@ -22,7 +22,7 @@ final class Caretaker
     /** The nap once no handle has been neglected for {@link #ALERT_NS}, and after a failure. */
     private static final long REST_NS = 100_000_000L;
     private static final long ALERT_NS = 1_000_000_000L;
-    /** Each handle adds this to the interval of all, so that thousands of idle ones cost little. */
+    /** Each handle adds this much to the polling interval, so that thousands of idle handles cost little. */
     private static final long SHARE_NS = 100_000L;
 
     private final List<Ward> wards = new CopyOnWriteArrayList<>();
@@ -80,7 +80,7 @@ final class Caretaker
             }
             catch (final Throwable ex)
             {
-                // The application's next poll meets the same failure, and reports it.
+                // The application's next poll hits the same failure, and reports it.
                 LockSupport.parkNanos(this, REST_NS);
                 continue;
             }

@@ -27,18 +27,18 @@ import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.ReplyInbox;
 
 /**
- * The connection of one appender or subscription to all members. Its own are a connection id, the answers that wait for
- * it, and the stream of commands if it subscribes; the rest it shares with other connections. One thread at a time.
+ * The connection of one appender or subscription to all members. It owns a connection id, an inbox of responses and, if
+ * it subscribes, a command stream. It shares everything else with other connections. One thread at a time may use it.
  */
 public final class ClientConnection implements AutoCloseable
 {
     /**
-     * Room for the answers to all requests that a session may have in flight, if nobody polls. What finds none is lost,
-     * as with a connection that breaks: the client asks again.
+     * Holds the responses to all requests that a session may have in flight, even without polls. Responses beyond that
+     * are dropped, and the client asks again, as after a broken connection.
      */
     private static final int MAX_REPLIES_LENGTH = 32 << 20;
 
-    /** What has no room stays in its stream, and the member waits. */
+    /** Frames beyond this stay in their stream, which applies back pressure to the member. */
     private static final int MAX_COMMANDS_LENGTH = 256 << 10;
 
     /** Credit keeps an inbox far below this. What exceeds it is lost, and the subscription asks again. */
@@ -48,7 +48,7 @@ public final class ClientConnection implements AutoCloseable
 
     private final SharedChannels shared;
     private final ClientIdentity identity;
-    /** Null for log 0, as is the next one. */
+    /** Null for log 0, as is the place. */
     private final LogRoute route;
     private LogRoute.Place place;
     private final AeronMemberLinks links;
@@ -67,17 +67,17 @@ public final class ClientConnection implements AutoCloseable
     private volatile boolean sharesCommands;
     /** The thread that waits for shared commands; null if there is none. */
     private volatile Thread waiter;
-    /** The application polls again by this time, or has last polled then. Read by the caretaker. */
+    /** When the application last polled, or the time by which it will poll again. Read by the caretaker. */
     private final AtomicLong attendedNs = new AtomicLong(System.nanoTime());
     /** Null until the first blocking poll. */
     private volatile Sleeper sleeper;
     /** Guarded by this object's monitor. */
     private boolean isClosed;
 
-    // Changed by whoever works for all connections.
+    // Changed by the thread that does the shared work.
 
     private volatile long connectionId = newConnectionId();
-    /** Null without subscriptions, as are the next two. */
+    /** Null without subscriptions, as are the receiver and the stream. */
     private volatile FrameInbox commands;
     private FrameTaker commandsReceiver;
     private CommandsStream commandsStream;
@@ -94,8 +94,8 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Opens a connection that shares nothing, and goes to these members also when the cluster has others. Its first
-     * polls connect it.
+     * Opens a connection with dedicated channels, which keeps to these members even if the membership changes. Its
+     * first polls connect it.
      */
     public static ClientConnection open(
         final TransportConfig config,
@@ -125,7 +125,10 @@ public final class ClientConnection implements AutoCloseable
         renew();
     }
 
-    /** Sets the inbox of a subscription. Those to named logs share a stream, and leave most work to others. */
+    /**
+     * Sets the inbox of a subscription. Subscriptions to named logs share a stream, and leave most transport work to
+     * other connections.
+     */
     void subscribe(final SubscriberCore core)
     {
         sharesCommands = route != null;
@@ -144,7 +147,7 @@ public final class ClientConnection implements AutoCloseable
         return shared.workForSubscriber(this, nowNs);
     }
 
-    /** Sends what a carried connection has offered, or wakes a thread that does. */
+    /** Transmits what a {@link #carried} connection has queued, or wakes a thread that will. */
     void flush()
     {
         if (shared.isDrivenByPolls() && (shared.isWorking() || shared.work(this) == 0))
@@ -159,7 +162,7 @@ public final class ClientConnection implements AutoCloseable
         waiter = thread;
     }
 
-    /** Uses the present connection id and channels. */
+    /** Rebuilds the encoders and adapters for the current connection id and channels. */
     private void renew()
     {
         openings = shared.openings();
@@ -191,7 +194,7 @@ public final class ClientConnection implements AutoCloseable
         if (present.id() != place.id())
         {
             renew();
-            // Nothing was sent without an id, so there is no earlier connection that the client has to forget.
+            // Nothing was sent before the log's id was known, so the client need not reconnect.
             links.settle();
         }
         else if (present != place)
@@ -233,11 +236,7 @@ public final class ClientConnection implements AutoCloseable
         return drawn;
     }
 
-    /**
-     * Sends messages to the members.
-     *
-     * @return always the same.
-     */
+    /** Returns the links that send messages to the members; always the same instance. */
     public AeronMemberLinks links()
     {
         return links;
@@ -248,7 +247,7 @@ public final class ClientConnection implements AutoCloseable
         return waits;
     }
 
-    /** The members that this connection goes to; all nodes if it knows none of a named log's replicas. */
+    /** The members that this connection uses; all nodes if it knows none of a named log's replicas. */
     MemberAddresses addresses()
     {
         final MemberAddresses nodes = shared.members();
@@ -272,7 +271,7 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Does the work of the transport, unless another connection does it, and opens it again if the media driver has
+     * Does the transport's work, unless another connection does it, and reopens the transport if the media driver has
      * dropped this client.
      *
      * @throws AgentTerminationException if an external media driver is not running.
@@ -324,16 +323,16 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Has the caretaker call an action while the application does not poll.
+     * Registers an action that the caretaker calls while the application does not poll.
      *
-     * @param tend does the work of a poll without calling a handler, and returns how much it did.
+     * @param tend does the work of a poll without calling a handler, and returns the work count.
      */
     void tendWith(final IntSupplier tend)
     {
         shared.caretaker().add(this, tend);
     }
 
-    /** The application's thread takes care of this connection up to the given time. */
+    /** Keeps the caretaker away until the given time, because the application's thread is polling. */
     void attendUntil(final long timeNs)
     {
         attendedNs.setOpaque(timeNs);
@@ -360,7 +359,7 @@ public final class ClientConnection implements AutoCloseable
         shared.pollers().handOver();
     }
 
-    /** Whether the arrival of a datagram ends a sleep. Otherwise the thread must wake up to look. */
+    /** Whether an arriving datagram ends a sleep. Otherwise the thread must wake periodically to poll. */
     boolean isWokenByDatagrams()
     {
         return shared.pollers().hasSockets();
@@ -408,7 +407,7 @@ public final class ClientConnection implements AutoCloseable
         return shared.work(this);
     }
 
-    // Called by whoever works for all connections.
+    // Called by the thread that does the shared work.
 
     long connectionId()
     {
@@ -418,7 +417,7 @@ public final class ClientConnection implements AutoCloseable
     /** Takes an answer for this connection. */
     void onAnswer(final DirectBuffer buffer, final int offset, final int length)
     {
-        // If there is no room the answer is lost.
+        // The response is dropped if the inbox is full.
         answers.add(buffer, offset, length);
     }
 
@@ -431,9 +430,7 @@ public final class ClientConnection implements AutoCloseable
         }
     }
 
-    /**
-     * The channels were opened again. Members know the old ones under the old id, so this connection needs a new one.
-     */
+    /** Called after the channels were reopened. Members associate the old id with the old channels. */
     void renewId()
     {
         connectionId = newConnectionId();

@@ -12,19 +12,22 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClusterMembers;
 
-/** What the members have last said of who they are. Any connection hears it; the thread that works for all uses it. */
+/**
+ * The newest membership that members have reported. Any connection may record it; the thread that does the shared work
+ * acts on it.
+ */
 final class ClusterNews
 {
-    /** A member that has moved still counts as reached at its old address for some seconds. */
+    /** The recheck interval: a member that has moved seems reachable at its old address for a few seconds. */
     private static final long AGAIN_NS = 1_000_000_000L;
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private volatile int epoch;
-    /** Of the last cluster that took the place of another one; 0 before. */
+    /** The formation id of the last cluster that replaced another; 0 if none has. */
     private volatile long formation;
-    /** Null if it was taken. */
+    /** Null once it has been applied. */
     private volatile ClusterMembers latest;
-    /** Before this time there is no sense in looking at it. */
+    /** The membership need not be checked before this time. */
     private volatile long notBeforeNs = clock.nanoTime();
 
     void hear(final ClusterMembers members)
@@ -46,10 +49,10 @@ final class ClusterNews
     }
 
     /**
-     * Another cluster has taken the place of the one before.
+     * Records that a new cluster has replaced the previous one.
      *
-     * @param newFormation each connection that hears of it says so.
-     * @param members      of the new one; null if none was told.
+     * @param newFormation the new cluster's formation id; every connection that notices reports it.
+     * @param members      the new cluster's membership; null if none was reported.
      */
     synchronized void replace(final long newFormation, final ClusterMembers members)
     {
@@ -81,11 +84,11 @@ final class ClusterNews
     }
 
     /**
-     * Compares them with those that are connected to. A member that is reached stays where it is: the others may know
-     * it by an address that is of no use here.
+     * Compares the reported membership with the addresses in use. A reachable member keeps its address, because its
+     * peers may know it by one that this client cannot use.
      *
-     * @param members that are connected to.
-     * @return the members to connect to from now on; null if nothing has to change.
+     * @param members the addresses in use.
+     * @return the addresses to use from now on; null if nothing has to change.
      */
     synchronized MemberAddresses take(final MemberAddresses members, final IntPredicate isReached)
     {

@@ -26,7 +26,7 @@ final class DeferredCalls
     final AnswerHandler answers = new Answers();
 
     private final Queue<BiConsumer<AckHandler, AnswerHandler>> calls = new ArrayDeque<>();
-    /** What a handler gets: ends where the answer does, and is empty after the call. */
+    /** The buffer that handlers get. It ends with the answer, and is emptied after the call. */
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private int outcomeCount;
     private long lastOutcomeId;

@@ -8,13 +8,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.transport.aeron.FrameTaker;
 
 /**
- * The frames for one connection that were taken from the streams and are not handled yet. One thread at a time adds
- * frames, and one at a time handles them, without a lock. There are two buffers, which change places when all frames of
- * one are handled. They are empty at first, and grow.
+ * The frames that were received for one connection and are not yet handled. One thread at a time adds frames, and one
+ * at a time handles them, without holding a lock. Two buffers are swapped whenever all frames of one have been handled.
+ * Both start empty and grow.
  */
 final class FrameInbox
 {
-    /** Before each frame: its length. */
+    /** Each frame is preceded by its length. */
     private static final int HEAD_LENGTH = Long.BYTES;
     private static final int MIN_CAPACITY = 256;
 
@@ -25,7 +25,7 @@ final class FrameInbox
     /** Guarded by this object's monitor, as is its length. */
     private UnsafeBuffer added = new UnsafeBuffer(new byte[0]);
     private int addedLength;
-    /** Lets the thread that handles frames look without the monitor. */
+    /** Lets the handling thread check for frames without the monitor. */
     private volatile boolean hasAdded;
 
     /** Belongs to the thread that handles frames, as do the two offsets. */
@@ -34,9 +34,9 @@ final class FrameInbox
     private int limit;
 
     /**
-     * Starts without frames.
+     * Creates an empty inbox.
      *
-     * @param maxLength bytes that may wait in a buffer; a single frame may be longer.
+     * @param maxLength the bytes that may wait in a buffer; a single frame may be longer.
      */
     FrameInbox(final int maxLength)
     {
@@ -70,8 +70,8 @@ final class FrameInbox
     }
 
     /**
-     * Hands over frames in order, until one is not taken: that one comes again. Those that are added meanwhile wait for
-     * the next call.
+     * Delivers frames in order until one is declined, which is delivered again next time. Frames added meanwhile wait
+     * for the next call.
      */
     int poll(final FrameTaker taker)
     {
@@ -84,7 +84,7 @@ final class FrameInbox
         {
             final int from = offset;
             final int length = handled.getInt(from);
-            // Before the call, so that a frame whose handler throws does not come again.
+            // Advanced before the call, so that a frame whose handler throws is not delivered again.
             offset += recordLength(length);
             if (!taker.onFrame(handled, from + HEAD_LENGTH, length))
             {

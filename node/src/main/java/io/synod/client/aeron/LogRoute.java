@@ -46,7 +46,7 @@ public final class LogRoute
     /** Null while the log can be used. */
     private volatile Failure failure;
 
-    /** Of the log, as first reported; 0 before. */
+    /** The log's formation id, as first reported; 0 until then. */
     private final AtomicLong formation = new AtomicLong();
     /** See {@link SharedChannels#replacedBy}. */
     private volatile long lastFormation;
@@ -98,8 +98,8 @@ public final class LogRoute
     }
 
     /**
-     * Ends all use of the log: its futures fail, and its appenders and subscriptions throw from their next poll. Only
-     * the first call has an effect.
+     * Ends all use of the log: its futures fail, and its appenders and subscriptions throw on their next poll. Only the
+     * first call has an effect.
      */
     public synchronized void fail(final Reason reason, final String message)
     {
@@ -167,7 +167,7 @@ public final class LogRoute
         return place.id();
     }
 
-    /** The members that connections go to, as in {@link MemberSet}. */
+    /** The members that connections use, as a {@link MemberSet}. */
     public long replicas()
     {
         return place.replicas();

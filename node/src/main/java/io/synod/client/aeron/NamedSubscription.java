@@ -28,13 +28,13 @@ import io.synod.protocol.Proposal;
 import io.synod.session.SavedPositions;
 
 /**
- * A subscription whose position lives in the cluster. It asks the leader for the position, reads from there on with a
+ * A subscription whose position is stored in the cluster. It asks the leader for the position, reads from there with a
  * plain subscription, and saves the position about once a second. Any thread may close it.
  */
 public final class NamedSubscription extends WaitingSubscription
 {
     private static final long SAVE_INTERVAL_NS = 1_000_000_000L;
-    /** While nothing waits for an answer, the connection needs no more work than this. */
+    /** How often the connection is polled while no request is pending. */
     private static final long WORK_INTERVAL_NS = 5_000_000L;
     /** A blocking poll returns to the connection this often, to keep it alive and to save the position. */
     private static final long WAIT_SLICE_NS = 200_000_000L;
@@ -48,7 +48,7 @@ public final class NamedSubscription extends WaitingSubscription
     private final String name;
     private final long fromSequence;
     private final LongFunction<Subscription> reader;
-    /** Reads from any member; null if the reader does. */
+    /** Opens a subscription that reads from any member; null if the plain reader already does. */
     private final LongFunction<Subscription> peersReader;
     private final Consumer<Handle> onClose;
     /** The fault that has stopped the node of this subscription; null while the node runs. */
@@ -65,10 +65,10 @@ public final class NamedSubscription extends WaitingSubscription
     /**
      * Opens a subscription.
      *
-     * @param fromSequence the least sequence to begin with, at least 1.
-     * @param reader       opens a plain subscription from a sequence on.
-     * @param peersReader  the same, to the logs of all members, if the reader reads that of one; else null.
-     * @param onClose      called when it is closed.
+     * @param fromSequence the lowest sequence to start at; at least 1.
+     * @param reader       opens a plain subscription at a sequence.
+     * @param peersReader  the same for any member's log, if the reader reads only the local one; otherwise null.
+     * @param onClose      called when the subscription is closed.
      * @param fault        the fault that has stopped the node; null while it runs.
      */
     public NamedSubscription(
@@ -249,7 +249,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         else if (!position.isWaiting())
         {
-            // Somebody has removed the name at the same moment, or has taken the last one that was free.
+            // The name was removed concurrently, or another client took the last free one.
             position.save(name, fromSequence);
         }
     }
@@ -271,15 +271,15 @@ public final class NamedSubscription extends WaitingSubscription
             }
             final long next = commands.nextSequence();
             commands.close();
-            // A name that has handled nothing yet begins with the first command that the log still has. For others this
-            // member's log may begin too late, because it came back with a peer's snapshot; those of others do not.
+            // A name that has handled nothing yet starts at the first retained command. Otherwise ask the peers: this
+            // member may have been restored from a peer's snapshot, while their logs still have the command.
             commands = isFresh ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
             areAllAsked = !isFresh;
             return 0;
         }
     }
 
-    /** The first position is saved at once: from then on the log is held for it. */
+    /** The first position is saved immediately, because the log is retained for it only from then on. */
     private boolean isSaveDue(final long nowNs)
     {
         return commands.nextSequence() > position.savedSequence() &&
@@ -359,7 +359,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         else if (use.isMine() && commands != null)
         {
-            // It hands over no further command of this poll.
+            // Closed by the handler: stop delivering the commands of this poll.
             commands.close();
         }
     }
@@ -373,7 +373,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         catch (final AgentTerminationException ex)
         {
-            // The media driver has dropped this client already: the next start reads again what was not saved.
+            // The media driver has already dropped this client. The next run rereads what was not saved.
         }
         finally
         {
@@ -381,7 +381,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
     }
 
-    /** If there is no leader for too long, the next start begins with the position saved before. */
+    /** Saves the position, with a short timeout. Without a leader, the next run starts at the previous position. */
     private void saveAtClose()
     {
         final long startNs = clock.nanoTime();

@@ -19,16 +19,17 @@ import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
 /**
- * An Aeron client, perhaps with its media driver, and its channels; can be closed and opened again. One thread at a
- * time. Only {@link #link} and {@link #repliesStreamId} are for any thread: others may send at any time, so the lock
- * for that is held here whenever a stream may be closed. Opening and closing run on a separate thread, because an
- * interrupt of the caller would close the Aeron client that others share.
+ * An Aeron client, possibly with its media driver, and its channels. It can be closed and reopened.
+ * <p>
+ * One thread at a time may use it, except for {@link #link} and {@link #repliesStreamId}. Other threads may send at any
+ * time, so this class holds the send lock whenever a stream may be closed. Opening and closing run on a separate
+ * thread, because an interrupt of the caller would close the shared Aeron client.
  */
 final class OpenChannels
 {
     private static final int MANY_FRAGMENTS = 4;
 
-    /** Opens the channels to all members, and for their answers. */
+    /** Opens the request channels to all members, and the response channel. */
     @FunctionalInterface
     interface Way
     {
@@ -40,7 +41,7 @@ final class OpenChannels
     private final PollingThreads threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
-    /** Those for named logs are opened with the first connection to one. */
+    /** The links for named logs, opened with the first connection to one. */
     private final SharedLink[] namedLinks = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     private boolean areNamedWanted;
     private boolean areNamedOpen;
@@ -61,7 +62,7 @@ final class OpenChannels
         }
     }
 
-    /** An external media driver is not started by this process. */
+    /** Throws if the external media driver is gone, since this process cannot start it. */
     void refuseWithoutDriver()
     {
         if (config.driverMode() == DriverMode.EXTERNAL && !TransportDriver.isRunning(config.driverDirectory()))
@@ -86,7 +87,7 @@ final class OpenChannels
     {
         final TransportDriver launched = TransportDriver.launch(config, error ->
         {
-            // Members that are not reached are tried again, and a node handles the errors of its own driver.
+            // Ignored: unreachable members are retried, and a node handles the errors of its own driver.
         });
         sending.lock();
         try
@@ -161,7 +162,7 @@ final class OpenChannels
         }
     }
 
-    /** Sends what was offered. */
+    /** Transmits the queued frames. */
     int drive()
     {
         return driver.drive();
@@ -170,7 +171,7 @@ final class OpenChannels
     /**
      * Does the work of the driver and the channels.
      *
-     * @param members that the channels go to.
+     * @param members the members that the channels lead to.
      * @throws AgentTerminationException if the driver has dropped this client.
      */
     int work(final MemberAddresses members)
@@ -233,13 +234,13 @@ final class OpenChannels
         }
         if (count >= MANY_FRAGMENTS)
         {
-            // There may be more, for which the driver sees room only when it is at work.
+            // More may be waiting, and the driver notices the freed space only when it runs.
             threads.onRequest();
         }
         return count;
     }
 
-    /** Takes and returns the number of fragments read from the shared stream of commands. */
+    /** Wakes the driver if many fragments were read from the shared command stream. Returns the count. */
     int onCommands(final int count)
     {
         if (count >= MANY_FRAGMENTS)

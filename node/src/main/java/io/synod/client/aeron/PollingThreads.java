@@ -10,15 +10,14 @@ import io.synod.transport.aeron.Sleepers;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
-/** The threads that poll connections all the time, and the one that runs the media driver: who wakes whom. */
+/** Coordinates wake-ups between the threads that poll connections continuously and the media driver's thread. */
 public final class PollingThreads
 {
-    /** Nobody wakes a thread when it is time to ask again. */
+    /** Nothing wakes a thread when a retry is due, so its naps are limited. */
     private static final long MAX_NAP_NS = 4_000_000L;
 
-    /** Those that poll. */
     private final Sleepers pollers;
-    /** Null if those that poll run the driver by turns, or if it has threads of its own. */
+    /** Null if the polling threads take turns running the driver, or if the driver has dedicated threads. */
     private final Sleeper driverThread;
     private final boolean mayPollersSleep;
 
@@ -29,21 +28,13 @@ public final class PollingThreads
         this.mayPollersSleep = mayPollersSleep;
     }
 
-    /**
-     * Of a process that has only clients.
-     *
-     * @return without a thread yet.
-     */
+    /** Creates the instance for a process that has only clients. */
     public static PollingThreads ofClient(final TransportConfig config)
     {
         return new PollingThreads(new Sleepers(), null, config.driverMode() == DriverMode.INVOKER);
     }
 
-    /**
-     * Of a process that has a node, whose media driver they use.
-     *
-     * @return without a thread yet.
-     */
+    /** Creates the instance for a process whose clients use a node's media driver. */
     public static PollingThreads ofNode(final TransportDriver driver)
     {
         final boolean isWoken = driver.sleeper() != null;
@@ -51,10 +42,10 @@ public final class PollingThreads
     }
 
     /**
-     * Makes a strategy for a thread that polls one connection all the time.
+     * Creates an idle strategy for a thread that polls one connection continuously.
      *
-     * @return lets it sleep until there is something for its connection; null if nobody would wake it, because the
-     * media driver has threads of its own, or runs in another process.
+     * @return a strategy that sleeps until the connection has work; null if nothing would wake the thread, because the
+     *     media driver has dedicated threads or runs in another process.
      */
     public IdleStrategy newIdleStrategy()
     {
@@ -62,10 +53,10 @@ public final class PollingThreads
     }
 
     /**
-     * Calls a listener when there may be something for a connection that is polled on a thread with other work.
+     * Registers a listener that is called when a connection may have work, for a thread that also does other work.
      *
-     * @param listener must neither wait nor throw.
-     * @return false if it would never be called, because the media driver has threads of its own, or runs elsewhere.
+     * @param listener must neither block nor throw.
+     * @return false if it would never be called, because the media driver has dedicated threads or runs elsewhere.
      */
     public boolean tell(final Runnable listener)
     {
@@ -77,11 +68,7 @@ public final class PollingThreads
         return isTold;
     }
 
-    /**
-     * Removes a listener.
-     *
-     * @param listener of {@link #tell}.
-     */
+    /** Removes a listener that {@link #tell} registered. */
     public void forget(final Runnable listener)
     {
         pollers.forget(listener);
@@ -93,13 +80,13 @@ public final class PollingThreads
         return pollers;
     }
 
-    /** Those that poll run this driver now; null for none. */
+    /** Sets the driver that the polling threads run; null for none. */
     void onDriver(final TransportDriver driver)
     {
         pollers.listen(driver == null ? null : driver.sleeper());
     }
 
-    /** A request waits in memory to be sent, or taken by the own member. */
+    /** Wakes the driver's thread, because a request is waiting to be sent or to be read by the local member. */
     void onRequest()
     {
         if (driverThread != null)
@@ -108,7 +95,7 @@ public final class PollingThreads
         }
     }
 
-    /** There are answers, perhaps for another connection than the one that was polled. */
+    /** Wakes all polling threads, because the responses may be for a connection other than the polled one. */
     void onReplies()
     {
         pollers.wakeAll();

@@ -28,14 +28,14 @@ import static io.synod.client.ClientCore.NO_QUERIES;
 
 /**
  * A connection to the members over Aeron, for commands, queries and administration. The thread that polls it does all
- * its work; the {@link Caretaker} stands in for an application that polls rarely. Any thread may close it.
+ * its work; the {@link Caretaker} takes over if the application polls rarely. Any thread may close it.
  */
 public final class RemoteClient extends UsedHandle implements Appender
 {
     private static final int MAX_REQUESTS = 1 << 13;
     private static final int MAX_BYTES = 16 << 20;
 
-    /** What a caller wants of the core. */
+    /** Passes one kind of request to the core. */
     @FunctionalInterface
     private interface Request
     {
@@ -67,7 +67,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     private boolean isAppender;
     private boolean areCommandsWaiting;
     private boolean isLookup;
-    /** When {@link #prepareClose} asked for the end of the session; 0 if it did not. */
+    /** When {@link #prepareClose} asked to close the session; 0 if it has not. */
     private long preparedNs;
 
     private RemoteClient(
@@ -90,9 +90,9 @@ public final class RemoteClient extends UsedHandle implements Appender
     /**
      * Opens a connection without a session.
      *
-     * @param nearest          the member to ask if any will do; {@link Members#NOBODY} if all are alike.
-     * @param maxCommandLength limit in bytes until the leader is known, which has its own.
-     * @param onClose          called when it is closed.
+     * @param nearest          the preferred member when any will do; {@link Members#NOBODY} for no preference.
+     * @param maxCommandLength the limit in bytes until the leader reports its own.
+     * @param onClose          called when the connection is closed.
      * @param fault            the fault that has stopped the node of this appender; null while it runs.
      */
     public static RemoteClient over(
@@ -113,7 +113,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         {
             if (client == null)
             {
-                // The constructor has failed, for lack of memory.
+                // The constructor ran out of memory.
                 connection.close();
             }
         }
@@ -127,7 +127,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         return tended();
     }
 
-    /** As {@link #asAppender}. {@link #offer} does what {@link #submit} does. */
+    /** As {@link #asAppender}, but {@link #offer} behaves like {@link #submit}. */
     public RemoteClient asSubmitter()
     {
         core.wantReplies();
@@ -192,7 +192,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         return take(offered, buffer, offset, length, 0);
     }
 
-    /** As {@link #offer}, and the handler gets one answer of the state machine. */
+    /** As {@link #offer}, and the handler also gets the state machine's answer, once. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
         return take(COMMAND_WITH_REPLY, buffer, offset, length, 0);
@@ -295,9 +295,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         return workCount;
     }
 
-    /**
-     * Without this check it would look for the stopped media driver for ten seconds, and then name that as the cause.
-     */
+    /** Without this check the client would wait ten seconds for the stopped media driver, and then blame it. */
     private void refuseIfFaulted()
     {
         final Throwable cause = fault.get();
@@ -354,7 +352,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         return connection.waits().cause();
     }
 
-    /** For the thread that polls, between two polls. */
+    /** Only for the polling thread, between polls. */
     public ClientCore core()
     {
         return core;
@@ -429,7 +427,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         }
         catch (final AgentTerminationException ex)
         {
-            // The media driver has dropped this client already.
+            // The media driver has already dropped this client.
         }
         finally
         {
@@ -472,7 +470,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         }
         catch (final AgentTerminationException ex)
         {
-            // The media driver has dropped this client already: the session expires by itself.
+            // The media driver has already dropped this client. The session will expire.
         }
         finally
         {
@@ -481,11 +479,12 @@ public final class RemoteClient extends UsedHandle implements Appender
     }
 
     /**
-     * Closes the session if the leader answers soon. Else it counts for {@code limits.maxSessions} until it expires.
+     * Closes the session if the leader responds soon. Otherwise it counts toward {@code limits.maxSessions} until it
+     * expires.
      */
     private void closeSession()
     {
-        // Appenders that are closed together wait together: without a leader, thousands would take an hour.
+        // Appenders that are closed together share the wait. Without a leader, thousands would otherwise take an hour.
         final long deadlineNs = preparedNs == 0 ?
             clock.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
         long askedNs = Long.MIN_VALUE / 2;

@@ -26,19 +26,19 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * A subscription over Aeron. The thread that polls it does all its work; the {@link Caretaker} stands in for an
- * application that polls rarely. Any thread may close it.
+ * A subscription over Aeron. The thread that polls it does all its work; the {@link Caretaker} takes over if the
+ * application polls rarely. Any thread may close it.
  */
 public final class RemoteSubscription extends WaitingSubscription
 {
-    /** Nothing wakes a thread for the timers of the transport. Its naps double from this one while nothing arrives. */
+    /** Nothing wakes a thread for the transport's timers, so it naps. Naps double from this length while idle. */
     private static final long FIRST_NAP_NS = 1_000_000L;
     private static final long IDLE_NAP_NS = 64_000_000L;
     /** The longest nap while connecting, and if datagrams do not wake the thread. */
     private static final long SHORT_NAP_NS = 4_000_000L;
-    /** The media driver counts bytes. This is more than the heartbeats and status messages of one step. */
+    /** The media driver counts work in bytes. This exceeds the heartbeats and status messages of one iteration. */
     private static final int HEARTBEAT_WORK = 256;
-    /** How often a poll that follows a pause refills the inbox, to use up its limit. */
+    /** How many times a poll after a pause may refill the inbox to reach its limit. */
     private static final int MAX_REFILLS = 256;
 
     /** The timers of an idle subscription to a named log are checked no more often than this. */
@@ -180,7 +180,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
     }
 
-    /** Delivers what else has arrived during a pause, because the next poll may be far away. */
+    /** Delivers the rest of what arrived during a pause, because the next poll may be a long time off. */
     private void refill()
     {
         int left = MAX_REFILLS;
@@ -313,7 +313,7 @@ public final class RemoteSubscription extends WaitingSubscription
     {
         if (connection.isContended())
         {
-            // The thread at work may need this core, and the sockets stay readable until it has read them.
+            // The working thread may need this core, and the sockets stay readable until it has read them.
             YieldingIdleStrategy.INSTANCE.idle();
         }
         final long sleepNs = Math.min(napNs, leftNs);
@@ -322,7 +322,7 @@ public final class RemoteSubscription extends WaitingSubscription
         napNs = Math.min(2 * napNs, core.isServed() && connection.isWokenByDatagrams() ? IDLE_NAP_NS : SHORT_NAP_NS);
     }
 
-    /** What a subscription throws whose cluster was replaced by another one. */
+    /** The exception for a subscription whose cluster was replaced. */
     static IllegalStateException replaced()
     {
         return new SynodException(Reason.CLUSTER_REPLACED,
@@ -362,7 +362,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
         catch (final AgentTerminationException ex)
         {
-            // The media driver has dropped this client already: the members do so after a timeout.
+            // The media driver has already dropped this client. The members drop it after a timeout.
         }
         finally
         {

@@ -24,15 +24,15 @@ import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestEncoder;
 
 /**
- * The way of one process to all members: an Aeron client, perhaps with its media driver, a stream of requests to each
- * member, and one of answers. Many connections share it. It is open while there are connections.
+ * One process's channels to all members: an Aeron client, possibly with its media driver, a request stream to each
+ * member, and one response stream. Many connections share them, and they are open while there are connections.
  * <p>
- * Whichever connection is polled does the work for all, and puts the answers into their inboxes. A connection that
- * finds another one at work does not wait. No code of an application runs meanwhile, so that a handler that blocks
- * holds up only its own connection. The {@link Caretaker} polls the connections that their application neglects.
+ * Whichever connection is polled does the shared work, and puts responses into the other connections' inboxes. A
+ * connection that finds another one doing that work does not wait. No application code runs during it, so a blocking
+ * handler delays only its own connection. The {@link Caretaker} polls the connections that their application neglects.
  * <p>
- * If a thread pauses for too long, the media driver drops the Aeron client. Then all is opened again, and each
- * connection gets a new id, because the members still have the old channels under the old ones.
+ * If a thread pauses for too long, the media driver drops the Aeron client. Everything is then reopened, and each
+ * connection gets a new id, because the members associate the old ids with the old channels.
  */
 public final class SharedChannels
 {
@@ -52,7 +52,7 @@ public final class SharedChannels
     private final Caretaker caretaker = new Caretaker();
     private final Sleepers pollers;
 
-    /** Held by the thread that works for all connections. Guards all that follows. */
+    /** Held by the thread that does the shared work. Guards the fields below. */
     private final ReentrantLock working = new ReentrantLock();
     private final OpenChannels channels;
     private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
@@ -66,18 +66,18 @@ public final class SharedChannels
     /** When a subscription to a named log last did the shared work. */
     private volatile long subscriberWorkedNs = System.nanoTime();
 
-    /** When {@link #workInTurn} last did it. */
+    /** When {@link #workInTurn} last did the shared work. */
     private volatile long turnWorkedNs = System.nanoTime() - TURN_NS;
     private volatile Runnable nodeSearch = () -> {};
-    /** How often the channels were opened. Written after everything that connections must know of them. */
+    /** How many times the channels were opened. Written last, to publish the new channels to the connections. */
     private volatile long openings;
 
     /**
-     * Describes the way, and opens nothing.
+     * Creates the channels without opening them.
      *
-     * @param config       of the transport and its media driver.
-     * @param responseHost name or address of this machine, reachable from the members.
-     * @param threads      that poll.
+     * @param config       the configuration of the transport and its media driver.
+     * @param responseHost this machine's name or address, reachable from the members.
+     * @param threads      the threads that poll the connections.
      */
     public SharedChannels(
         final TransportConfig config,
@@ -106,11 +106,11 @@ public final class SharedChannels
     }
 
     /**
-     * Describes the way from an embedded node. It uses the node's media driver, and shared memory to the node's own
+     * Creates the channels of an embedded node. They use the node's media driver, and shared memory to the local
      * member.
      *
-     * @param own     where the member listens.
-     * @param threads that poll.
+     * @param own     where the local member listens.
+     * @param threads the threads that poll the connections.
      */
     public static SharedChannels ofNode(
         final TransportDriver driver,
@@ -138,7 +138,7 @@ public final class SharedChannels
         nodeSearch = search;
     }
 
-    /** Ignores what members say of who the members are. Call this before the first connection. */
+    /** Ignores the membership changes that members report. Call this before the first connection. */
     void stayWithMembers()
     {
         isFollowing = false;
@@ -147,7 +147,7 @@ public final class SharedChannels
     /**
      * Adds a connection. The first one opens the channels.
      *
-     * @return not connected yet: its polls connect it.
+     * @return a connection that connects as it is polled.
      */
     public ClientConnection newConnection()
     {
@@ -157,7 +157,7 @@ public final class SharedChannels
     /**
      * As {@link #newConnection()}.
      *
-     * @param route of a named log; null for log 0.
+     * @param route the route of a named log; null for log 0.
      */
     public ClientConnection newConnection(final LogRoute route)
     {
@@ -208,7 +208,7 @@ public final class SharedChannels
         {
             if (!isComplete)
             {
-                // The next attempt begins anew.
+                // The next attempt starts from scratch.
                 closeQuietly();
             }
         }
@@ -224,10 +224,10 @@ public final class SharedChannels
     }
 
     /**
-     * Does the work of all connections, unless another thread does it. Opens the channels again if the media driver has
-     * dropped this client, or if the members have changed.
+     * Does the shared work, unless another thread is doing it. Reopens the channels if the media driver has dropped
+     * this client, or if the membership has changed.
      *
-     * @param connection whose commands are received, too.
+     * @param connection the calling connection, whose commands are also received.
      * @throws AgentTerminationException if an external media driver is not running.
      */
     int work(final ClientConnection connection)
@@ -271,8 +271,8 @@ public final class SharedChannels
     }
 
     /**
-     * As {@link #work}, unless another connection has done it since this one's last call, and only just now. A thread
-     * that polls many connections in turn then does it once per round, and their requests share datagrams.
+     * As {@link #work}, unless another connection has just done it, after this one's last call. A thread that polls
+     * many connections in turn then does the work once per round, and their requests share datagrams.
      */
     int workInTurn(final ClientConnection connection)
     {
@@ -299,7 +299,7 @@ public final class SharedChannels
         return work(connection);
     }
 
-    /** Connects to the new members, too. */
+    /** Closes the channels if the membership has new addresses, so that they are reopened with those. */
     private void followNews()
     {
         final MemberAddresses wanted = news.take(members, id -> channels.link(id).isConnected());
@@ -318,7 +318,7 @@ public final class SharedChannels
         }
         catch (final RuntimeException ex)
         {
-            // It had failed before. What matters is the next attempt to open it.
+            // The channels had already failed. Only the next attempt to open them matters.
         }
     }
 
@@ -354,7 +354,7 @@ public final class SharedChannels
         return channels.onCommands(sharedCommands.receive(FRAGMENT_LIMIT));
     }
 
-    /** A failure that an interrupt has caused may have lost a stream, so all are opened again. */
+    /** A failure caused by an interrupt may have lost a stream, so all streams are reopened. */
     private int runTransport()
     {
         try
@@ -397,7 +397,7 @@ public final class SharedChannels
             }
             if (!tryOpen(connection))
             {
-                // The media driver has dropped this client while nobody polled.
+                // The media driver dropped this client while no thread was polling.
                 closeQuietly();
                 open();
             }
@@ -444,12 +444,12 @@ public final class SharedChannels
                 connection.closeCommands();
                 return;
             }
-            // Connections to come may meet another cluster at the addresses that were configured.
+            // Later connections may find a different cluster at the configured addresses.
             news.forget();
             members = configured;
             if (channels.isOpen())
             {
-                // What the last connection has said must still leave.
+                // Transmit the last connection's final messages.
                 channels.drive();
                 connection.closeCommands();
                 closeAll();
@@ -505,13 +505,13 @@ public final class SharedChannels
         subscribers.onWaiting(change);
     }
 
-    /** Whether a thread does the work of all connections right now. */
+    /** Whether a thread is doing the shared work right now. */
     boolean isWorking()
     {
         return working.isLocked();
     }
 
-    /** The formation of the last cluster that has taken the place of another one; 0 if none has. */
+    /** The formation id of the last cluster that replaced another; 0 if none has. */
     long replacedBy()
     {
         return news.replacedBy();
@@ -537,7 +537,7 @@ public final class SharedChannels
         return sharedCommands.window();
     }
 
-    /** For the thread that works for all connections. */
+    /** Only for the thread that does the shared work. */
     SharedCommands sharedCommands()
     {
         return sharedCommands;

@@ -12,15 +12,15 @@ import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.SubscriptionCredit;
 
 /**
- * The one stream on which members send commands to all subscriptions of this process to named logs. Each frame moves to
- * its connection's inbox at once, so that a slow subscriber delays no other; credit bounds each inbox. For the thread
- * that works for all connections.
+ * The single stream on which members send commands to all of this process's subscriptions to named logs. Each frame
+ * moves to its connection's inbox immediately, so that a slow subscriber delays no other; credit bounds each inbox.
+ * Only for the thread that does the shared work.
  */
 final class SharedCommands
 {
     static final int MAX_WINDOW = 1 << 20;
 
-    /** What the windows of all subscriptions have together, unless there are more than 512. */
+    /** The total of all subscriptions' windows, unless there are more than 512. */
     private static final int ALL_WINDOWS = 16 << 20;
     /** A poll reads the stream of one member. */
     private static final int MAX_POLLS = 16;
@@ -32,7 +32,7 @@ final class SharedCommands
     private int subscriptions;
     private volatile int window = MAX_WINDOW;
 
-    /** Takes what finds a connection by its id, or returns null. */
+    /** {@code connections} finds a connection by its id, or returns null. */
     SharedCommands(final LongFunction<ClientConnection> connections)
     {
         this.connections = connections;

@@ -9,17 +9,17 @@ import io.synod.transport.client.LinkSink;
 import io.synod.transport.client.RequestOrder;
 
 /**
- * The streams of requests to one member, for all connections: one for commands, and one for what must not wait behind
- * them. Any thread may send. It stays when the channels are opened again.
+ * The request streams to one member, shared by all connections: one for commands, and one for requests that must not
+ * queue behind them. Any thread may send. The instance survives the reopening of the channels.
  */
 final class SharedLink implements LinkSink
 {
-    /** Some microseconds. Other threads hold the lock for less, unless they lose their processor. */
+    /** A few microseconds of spinning. Other threads hold the lock for less, unless they are descheduled. */
     private static final int ATTEMPTS = 64;
 
     private final ReentrantLock sending;
     private final PollingThreads threads;
-    /** Guarded by the lock, as is the next one. Null while no channels are open. */
+    /** Both sinks are guarded by the lock, and are null while the channels are closed. */
     private LinkSink sink;
     private LinkSink promptSink;
     /** 0 while the member is not connected. */
@@ -27,10 +27,10 @@ final class SharedLink implements LinkSink
     private volatile String responseChannel;
 
     /**
-     * Starts without a stream.
+     * Creates a link without streams.
      *
      * @param sending held while a request is written, and while streams are opened or closed.
-     * @param threads that go on with the requests.
+     * @param threads woken to transmit the requests.
      */
     SharedLink(final ReentrantLock sending, final PollingThreads threads)
     {
@@ -77,8 +77,8 @@ final class SharedLink implements LinkSink
             }
             if (RequestOrder.isFirst(head, 0))
             {
-                // The member takes memory for a stream when the first request comes. If that were after it has opened
-                // the one for the answers, there might be none left, and the member would end.
+                // The member allocates a stream's memory on its first request. Trigger that before the member opens the
+                // response stream: afterward there might be no memory left, and the member would stop.
                 sink.offer(head, headLength, body, bodyOffset, bodyLength);
             }
             return promptSink.offer(head, headLength, body, bodyOffset, bodyLength);
@@ -89,7 +89,7 @@ final class SharedLink implements LinkSink
         }
     }
 
-    /** Concerns the stream of commands. */
+    /** Covers only the stream for commands. */
     @Override
     public boolean isDelivered()
     {
@@ -115,7 +115,7 @@ final class SharedLink implements LinkSink
             left--;
             if (left == 0)
             {
-                // As if the stream had no room: whoever sends tries again at its next poll.
+                // Treated as back pressure: the sender retries on its next poll.
                 return false;
             }
             Thread.onSpinWait();
@@ -123,7 +123,7 @@ final class SharedLink implements LinkSink
         return true;
     }
 
-    /** Call this with the lock. */
+    /** The caller must hold the lock. */
     void use(final LinkSink newSink, final LinkSink newPromptSink)
     {
         sink = newSink;

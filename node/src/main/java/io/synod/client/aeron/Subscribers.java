@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The connections that receive commands, each on a stream of its own. Whoever works for all receives for one more of
- * them: beside connections that are polled all the time, a subscriber that rests now and then would seldom get its
- * turn.
+ * The connections that receive commands, each on a dedicated stream. The thread that does the shared work also receives
+ * for one other connection each time. Otherwise connections that are polled continuously would starve a subscriber that
+ * sleeps now and then.
  */
 final class Subscribers
 {
@@ -43,7 +43,7 @@ final class Subscribers
         return received;
     }
 
-    /** Receives for a connection, and for the next other one. */
+    /** Receives for a connection, and for one other in round-robin order. */
     int receive(final ClientConnection connection, final int fragmentLimit)
     {
         final int received = connection.receiveCommands(fragmentLimit);

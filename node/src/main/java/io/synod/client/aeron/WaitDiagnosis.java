@@ -18,7 +18,9 @@ final class WaitDiagnosis
     private static final long PROBE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /** Not by reason: a guess after a lost probe must not hide a later, better finding with the same reason. */
+    /**
+     * Keyed by the whole cause: a guess after a lost probe must not hide a later, better finding with the same reason.
+     */
     private final Map<WaitCause, Long> warnedNs = new HashMap<>();
     /** Null for the connections of a node, whose own log reports the state of its peers. */
     private volatile SilenceProbe probe;

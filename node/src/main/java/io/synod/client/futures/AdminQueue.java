@@ -11,14 +11,14 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.failure.Reason;
 
-/** The calls of administrators, from any thread to the one that polls. That runs one after the other. */
+/** Passes administrative calls from any thread to the polling thread, which runs them one at a time. */
 final class AdminQueue
 {
     private static final class Pending
     {
         private final AdminCall call;
         private final CompletableFuture<Void> over = new CompletableFuture<>();
-        /** Of the thread that polls. */
+        /** Used only by the polling thread. */
         private boolean hasBegun;
 
         private Pending(final AdminCall call)
@@ -31,7 +31,7 @@ final class AdminQueue
     private volatile boolean isClosed;
     private volatile Throwable fault;
 
-    /** Returns what is done when the call is over. To cancel that ends the call. */
+    /** Returns a future that completes when the call is over. Cancelling it ends the call. */
     CompletableFuture<Void> add(final AdminCall call)
     {
         final Pending pending = new Pending(call);

@@ -13,26 +13,22 @@ import java.util.function.Supplier;
 import io.synod.client.aeron.WaitCause;
 
 /**
- * The future of a command: of its sequence, or of its answer. It completes in two steps. The thread that polls the
- * appender wakes waiting threads at once; then another thread runs the callbacks. So a callback never delays polling,
- * and may wait for another command.
+ * The future of a command's sequence or answer. It completes in two stages. The polling thread wakes waiting threads
+ * immediately, and another thread then runs the callbacks. So a callback never delays polling, and may wait for another
+ * command.
  *
- * @param <T> what it gives.
+ * @param <T> the type of the result.
  */
 final class AppendFuture<T> extends ExplainedFuture<T>
 {
-    /**
-     * For waiting threads only: has no callbacks. The first outcome counts, also if the application completes the
-     * future.
-     */
+    /** Only for waiting threads; it has no callbacks. The first outcome wins, even one set by the application. */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private final Semaphore room;
 
     /**
-     * Makes the future of a command for which a permit was taken.
+     * Creates the future of a command that holds a permit.
      *
-     * @param room gets the permit back when the callbacks begin, so that the number of waiting callbacks is limited,
-     *             too.
+     * @param room      gets the permit back when the callbacks start, which also bounds the pending callbacks.
      * @param waitCause explains timeouts.
      */
     AppendFuture(final Semaphore room, final Supplier<WaitCause> waitCause)
@@ -41,13 +37,13 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         this.room = room;
     }
 
-    /** Wakes the threads that wait for it. */
+    /** Sets the result and wakes waiting threads, without running callbacks. */
     void settle(final T value)
     {
         outcome.complete(value);
     }
 
-    /** Wakes the threads that wait for it. */
+    /** Sets the failure and wakes waiting threads, without running callbacks. */
     void settle(final Throwable reason)
     {
         outcome.completeExceptionally(reason);
@@ -68,7 +64,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         }
     }
 
-    /** Why the command has failed; null if it has its outcome. Call this only after {@link #settle}. */
+    /** Why the command failed; null if it succeeded. Call this only after {@link #settle}. */
     private Throwable failure()
     {
         return outcome.handle((final T value, final Throwable reason) -> reason).join();

@@ -13,31 +13,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs the callbacks of futures, in the order in which the futures were settled, on one daemon thread. If a callback
- * takes longer than {@link #PATIENCE_MS}, another thread goes on with the next ones, up to {@link #MAX_THREADS}. Only
- * {@link #awaitAll} waits for callbacks.
+ * Runs the callbacks of futures on one daemon thread, in the order in which the futures were settled. If a callback
+ * takes longer than {@link #PATIENCE_MS}, another thread continues with the next ones, up to {@link #MAX_THREADS}
+ * threads. Only {@link #awaitAll} waits for callbacks.
  */
 final class CallbackThreads implements Callbacks
 {
     private static final int MAX_THREADS = 64;
 
-    /**
-     * Much longer than a thread waits for a processor on a busy machine, which must not change the order of callbacks.
-     */
+    /** Much longer than scheduling delays on a busy machine, which must not reorder callbacks. */
     private static final long PATIENCE_MS = 100;
 
-    /** A thread without work ends after this. */
+    /** An idle thread exits after this time. */
     private static final long KEEP_NS = 1_000_000_000L;
 
     private final Executor timer;
     private final Queue<AppendFuture<?>> settled = new ConcurrentLinkedQueue<>();
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
-    /**
-     * The worker that takes futures; others end when their callback returns. Null if no future was settled for a while.
-     */
+    /** The worker that takes futures; others exit when their callback returns. Null after a period without futures. */
     private final AtomicReference<Worker> current = new AtomicReference<>();
     private final AtomicBoolean isWatched = new AtomicBoolean();
-    /** State at the last {@link #watch}. Only one of these runs at a time. */
+    /** The state at the last {@link #watch}. Calls of that method never overlap. */
     private long seenTaken;
     private Worker seenWorker;
 
@@ -127,7 +123,7 @@ final class CallbackThreads implements Callbacks
             }
             finally
             {
-                // There may have been no memory for it.
+                // Scheduling may have failed for lack of memory.
                 isWatched.set(isDue);
             }
         }
@@ -191,7 +187,7 @@ final class CallbackThreads implements Callbacks
                 workers.remove(this);
                 if (current.compareAndSet(this, null) && !settled.isEmpty())
                 {
-                    // An error has ended it, for instance of the handler that was told of another one.
+                    // An error killed this worker, for example one thrown by the uncaught exception handler.
                     replace(null);
                 }
             }
@@ -207,8 +203,8 @@ final class CallbackThreads implements Callbacks
             }
             catch (final Throwable ex)
             {
-                // An error that the future does not catch, as a StackOverflowError of a long chain. The other callbacks
-                // must still run.
+                // An error that the future does not catch, such as a StackOverflowError in a long chain. The other
+                // callbacks must still run.
                 getUncaughtExceptionHandler().uncaughtException(this, ex);
             }
             // Clear the interrupt flag, which a callback may have left set, for the next one.

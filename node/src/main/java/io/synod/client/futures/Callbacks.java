@@ -12,13 +12,13 @@ interface Callbacks
     /** Lets a thread run the callbacks of the added futures. */
     void wake();
 
-    /** Whether this is called by a callback, or by a thread that has to run some: it must not wait for others. */
+    /** Whether the caller is a callback, or a thread that runs callbacks. It must then not wait for other callbacks. */
     boolean isInside();
 
     /**
-     * Does what may bring room, if this thread has to: it polls and runs callbacks.
+     * Polls and runs callbacks to free capacity, if that is this thread's job.
      *
-     * @param hasRoom whether that is enough.
+     * @param hasRoom whether enough capacity is free.
      */
     default void makeRoom(final BooleanSupplier hasRoom)
     {

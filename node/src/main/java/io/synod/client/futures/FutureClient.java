@@ -18,23 +18,23 @@ import io.synod.client.aeron.WaitCause;
 final class FutureClient implements Agent, AutoCloseable
 {
     private final Supplier<RemoteClient> clients;
-    /** Apart, because a query may wait for a command to come, which must find room. */
+    /** Separate queues, because a query may wait for a later command, which must not be blocked by it. */
     private final RequestQueue commands;
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
     /** Empty unless this is the client of log 0. */
     private final Guests guests = new Guests(this::wake);
     private final Pollers.Polled polled;
-    /** Null before the start, and while a guest is idle. */
+    /** Null before the start, and while this is an idle guest. */
     private volatile RemoteClient client;
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
     private volatile boolean isResting;
 
     /**
-     * Begins to poll.
+     * Starts polling.
      *
-     * @param start     has a thread poll this.
-     * @param callbacks runs what applications attach to the futures.
+     * @param start     makes a thread poll this client.
+     * @param callbacks runs the callbacks of the futures.
      */
     FutureClient(
         final Supplier<RemoteClient> clients,
@@ -74,7 +74,7 @@ final class FutureClient implements Agent, AutoCloseable
         end(isWrapped ? error.getCause() : error);
     }
 
-    /** Refuses requests from now on, and those that were not sent yet. Does not wait for the thread that polls. */
+    /** Rejects unsent and future requests. Does not wait for the polling thread. */
     void end(final Throwable fault)
     {
         commands.close(fault);
@@ -83,7 +83,7 @@ final class FutureClient implements Agent, AutoCloseable
         guests.end(fault);
     }
 
-    /** Whether a fault has ended it. Then another one can be started. */
+    /** Whether a fault has stopped this client, so that another can be started. */
     boolean hasEnded()
     {
         return commands.hasFailed() || polled.hasFailed();
@@ -156,7 +156,7 @@ final class FutureClient implements Agent, AutoCloseable
     @Override
     public int doWork()
     {
-        // Before the poll, which lets it leave.
+        // Before the poll, which transmits them.
         final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + guests.work();
         client.onCommandsWaiting(!commands.isResting());
         final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
@@ -170,13 +170,13 @@ final class FutureClient implements Agent, AutoCloseable
         return workCount;
     }
 
-    /** Whether a request waits to be sent, or for its outcome. For the thread that polls, as are the next four. */
+    /** Whether a request is unsent or in flight. This and the next four methods are for the polling thread. */
     boolean hasRequests()
     {
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
     }
 
-    /** Whether neither this client nor a guest waits for anything, and keep-alives can be that late. */
+    /** Whether neither this client nor a guest has work pending, and keep-alives can tolerate such a sleep. */
     boolean maySleep(final long sleepNs)
     {
         return !hasRequests() && guests.isResting() && sleepNs <= client.times().keepAliveIntervalNs() / 4;
@@ -210,7 +210,7 @@ final class FutureClient implements Agent, AutoCloseable
     {
         failRequests();
         guests.prepareClose();
-        // Last, because that waits a moment for the leaders.
+        // Last, because closing waits briefly for the leaders.
         CloseHelper.closeAll(guests::close, client);
     }
 

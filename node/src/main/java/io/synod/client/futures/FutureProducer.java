@@ -19,7 +19,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.failure.Reason;
 import io.synod.protocol.ProducerDescriptor;
 
-/** A producer, as a guest of the thread that polls log 0. While it is idle, it has no connection and no session. */
+/** A producer, polled as one of the {@link Guests} of log 0. While it is idle, it has no connection and no session. */
 final class FutureProducer implements LogProducer
 {
     private static final Pattern NAME = Pattern.compile("[!-~]{1," + MAX_NAME_LENGTH + "}");
@@ -28,7 +28,7 @@ final class FutureProducer implements LogProducer
     private final ProducerCore core;
     private final LogFutures futures;
     private volatile boolean isClosed;
-    /** An obstacle that ends the first opening; 0 if there is none. For the thread that polls. */
+    /** An obstacle that fails the initial open; 0 if there is none. Used only by the polling thread. */
     private long limit;
 
     FutureProducer(

@@ -15,11 +15,11 @@ import org.agrona.collections.ArrayListUtil;
 import io.synod.client.aeron.RemoteClient;
 
 /**
- * The futures of named logs, polled by the thread that polls those of log 0: the host. The host's connection does the
- * transport's work for all of them, and learns of new nodes.
+ * The future clients of named logs and producers ("guests"), polled by the thread of log 0's client (the "host"). The
+ * host's connection does the transport's work for all of them, and learns of new nodes.
  * <p>
- * A guest with requests in flight is polled in each step, and an idle one at intervals. One that stays idle gives up
- * its connection and its session, and costs nothing until its next request.
+ * A guest with requests in flight is polled in every iteration, and an idle one at intervals. A guest that stays idle
+ * closes its connection and its session, and costs nothing until its next request.
  */
 final class Guests
 {
@@ -27,13 +27,13 @@ final class Guests
     private static final long IDLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Runnable wakeHost;
-    /** Those that are arriving or present. Nothing here refers to the others, so a dropped log leaves nothing. */
+    /** The arriving and present guests. No other guest is referenced here, so a dropped log leaks nothing. */
     private final Set<Guest> listed = ConcurrentHashMap.newKeySet();
     private final Queue<Guest> arriving = new ConcurrentLinkedQueue<>();
     private volatile boolean isEnded;
     private volatile Throwable fault;
 
-    // Of the thread that polls.
+    // Used only by the polling thread.
 
     private final ArrayList<Guest> present = new ArrayList<>();
     /** Connections whose sessions are being closed. */
@@ -56,7 +56,7 @@ final class Guests
         return new Guest(client, lingerNs);
     }
 
-    /** Whether no guest waited for anything in the last step. */
+    /** Whether no guest had work pending in the last iteration. */
     boolean isResting()
     {
         return isResting;
@@ -112,9 +112,9 @@ final class Guests
     }
 
     /**
-     * Refuses the requests of all guests from now on. Any thread may call this.
+     * Rejects the requests of all guests from now on. Any thread may call this.
      *
-     * @param reason the fault that has ended the host; null if it was closed.
+     * @param reason the fault that stopped the host; null if it was closed.
      */
     void end(final Throwable reason)
     {
@@ -126,7 +126,7 @@ final class Guests
         listed.forEach(guest -> guest.client.end(fault));
     }
 
-    /** Fails all requests, and asks for the end of all sessions. The host's thread calls this when it ends. */
+    /** Fails all requests, and starts to close all sessions. The host's thread calls this before it exits. */
     void prepareClose()
     {
         present.forEach(Guest::finish);

@@ -21,8 +21,8 @@ import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
 
 /**
- * Implements {@code append}, {@code submit} and {@code query} of a log, and carries the calls of its administrators.
- * All share one connection and the thread that polls it. They are there from the first call on, and anew after a fault.
+ * Implements a log's {@code append}, {@code submit} and {@code query}, and its administrative calls. All share one
+ * connection and its polling thread, which are created by the first call, and again after a fault.
  */
 public final class LogFutures implements AutoCloseable
 {
@@ -36,10 +36,10 @@ public final class LogFutures implements AutoCloseable
     private volatile FutureClient current;
 
     /**
-     * Starts no thread yet: there will be one that polls, and others for callbacks.
+     * Starts no thread yet. Later there is one polling thread, and others for callbacks.
      *
-     * @param clients        open a connection.
-     * @param idleStrategies for the thread that polls it.
+     * @param clients        opens a connection.
+     * @param idleStrategies creates the polling thread's idle strategy.
      * @param refuseIfClosed throws if the log was closed.
      */
     public LogFutures(
@@ -51,7 +51,7 @@ public final class LogFutures implements AutoCloseable
     }
 
     /**
-     * Starts no thread: all is done on a loop.
+     * Starts no thread: all work runs on an event loop.
      *
      * @param loop stays open when this is closed.
      */
@@ -82,9 +82,9 @@ public final class LogFutures implements AutoCloseable
     }
 
     /**
-     * Returns the futures of a named log, which use the threads of these and end with them.
+     * Returns the futures of a named log, which share this instance's threads and are closed with it.
      *
-     * @param guestClients open a connection that leaves the transport's work to others.
+     * @param guestClients opens a connection that leaves the transport's work to others.
      * @param lingerNs     how long the connection stays open without a request.
      */
     public LogFutures newGuest(final Supplier<RemoteClient> guestClients, final long lingerNs)
@@ -270,15 +270,15 @@ public final class LogFutures implements AutoCloseable
         return EndLookup.start(client(), callbacks);
     }
 
-    /** Has the thread that polls run the call of an administrator. To cancel the future ends the call. */
+    /** Runs an administrative call on the polling thread. Cancelling the future ends the call. */
     public CompletableFuture<Void> call(final AdminCall call)
     {
         return client().call(call);
     }
 
     /**
-     * The node has ended: fails the commands that were not sent yet. The thread that polls may notice this only after
-     * some seconds, if it is just connecting to the media driver.
+     * Fails the unsent commands because the node has stopped. The polling thread may take seconds to notice that
+     * itself, if it is connecting to the media driver.
      */
     public void onFault(final Throwable fault)
     {
@@ -299,17 +299,14 @@ public final class LogFutures implements AutoCloseable
         return callbacks.isInside();
     }
 
-    /**
-     * Closes the connection, but does not wait for callbacks. Before this call, {@code refuseIfClosed} must begin to
-     * throw.
-     */
+    /** Closes the connection, without waiting for callbacks. {@code refuseIfClosed} must already throw. */
     @Override
     public void close()
     {
         CloseHelper.close(last());
     }
 
-    /** Waits for running callbacks, some seconds at most. Callbacks must not call this. */
+    /** Waits for running callbacks, for a few seconds at most. Callbacks must not call this. */
     public void awaitCallbacks()
     {
         callbacks.awaitAll(CALLBACKS_TIMEOUT_NS);

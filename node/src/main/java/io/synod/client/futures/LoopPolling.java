@@ -20,20 +20,20 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Polls appenders on a thread that has other work too, as the event loop of a server, and runs the callbacks of their
- * futures there. So nothing is handed from thread to thread. It polls when there may be something, and every few
- * milliseconds for deadlines. What it finds to do is done in short steps, between which the loop does its other work.
+ * Polls appenders on a thread that also has other work, such as a server's event loop, and runs the callbacks of their
+ * futures there, so that nothing is handed between threads. It polls when it is woken, and every few milliseconds for
+ * deadlines. It works in short tasks, so that the loop can do its other work in between.
  */
 public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
     /**
-     * The next answer is often near, and to be woken for it would take longer. More turns would take the processor from
-     * those that write.
+     * Extra polls after work, because the next response often arrives sooner than a wake-up would take. More would take
+     * CPU time from the writers.
      */
     private static final int MORE_TURNS = 4;
     private static final int MAX_CALLBACKS = 256;
-    /** Between two looks for room. */
+    /** The pause between two checks for free capacity. */
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     /** The loop may be in a callback. */
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -42,20 +42,20 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
     private final Runnable step = this::step;
     private final Queue<AppendFuture<?>> settled = new ConcurrentLinkedQueue<>();
     private final List<Run> runs = new CopyOnWriteArrayList<>();
-    /** Whether a step is to come. */
+    /** Whether a step is scheduled. */
     private final AtomicBoolean isDue = new AtomicBoolean();
     private final ScheduledFuture<?> timer;
     private volatile Thread thread;
     private volatile boolean isClosed;
-    /** Whether this is called by what the loop polls, or by a callback. */
+    /** True while an agent or a callback runs on the loop. */
     private boolean isWorking;
-    /** Steps to come, even if nobody wakes the loop. */
+    /** The remaining steps that run without a wake-up. */
     private int turns;
 
     /**
      * Polls nothing yet.
      *
-     * @param loop runs one task after the other, on one thread.
+     * @param loop a single-threaded executor.
      */
     public LoopPolling(final ScheduledExecutorService loop)
     {
@@ -63,11 +63,11 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         timer = loop.scheduleWithFixedDelay(step, 0, INTERVAL_NS, TimeUnit.NANOSECONDS);
     }
 
-    /** There may be something to do: the loop looks soon. */
+    /** Schedules a step on the loop, unless one is pending. */
     @Override
     public void wake()
     {
-        // A step that has just begun must see it.
+        // A step that has just started must see the caller's writes.
         VarHandle.fullFence();
         if (!isDue.get() && isDue.compareAndSet(false, true))
         {
@@ -77,7 +77,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
             }
             catch (final RejectedExecutionException ex)
             {
-                // The loop has ended, and nothing is polled any more.
+                // The loop has shut down, and nothing is polled any more.
             }
         }
     }
@@ -90,7 +90,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         }
         catch (final OutOfMemoryError ex)
         {
-            // Thrown on, it would end the timer, and nothing would be polled any more.
+            // If rethrown, it would cancel the timer, and polling would stop.
             turns = 0;
         }
     }
@@ -103,7 +103,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         turns = workCount > 0 ? MORE_TURNS : areResting() ? 0 : Math.max(0, turns - 1);
         if (workCount == 0 && turns > 0)
         {
-            // Whoever has the next answer may wait for this processor.
+            // The thread that produces the next response may be waiting for this core.
             YieldingIdleStrategy.INSTANCE.idle();
         }
         if (turns > 0)
@@ -112,7 +112,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         }
     }
 
-    /** Whether no answer is to come. Then turns would take the processor from whoever has the next request. */
+    /** Whether no response is expected. Extra polls would then only delay the thread that has the next request. */
     private boolean areResting()
     {
         for (final Run run : runs)
@@ -143,7 +143,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         }
     }
 
-    /** The loop goes on polling here, and takes no new requests from its own clients meanwhile. */
+    /** Keeps polling here, so the loop accepts no new requests from its own clients meanwhile. */
     @Override
     public void makeRoom(final BooleanSupplier hasRoom)
     {
@@ -184,7 +184,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         settled.add(future);
     }
 
-    /** True for all that the loop does: it must not wait for itself. */
+    /** True for all code on the loop, which must not wait for itself. */
     @Override
     public boolean isInside()
     {
@@ -202,7 +202,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         while (!settled.isEmpty() && System.nanoTime() - startNs < timeoutNs);
     }
 
-    /** Runs a task on the loop, or here if that has ended, and waits for it. */
+    /** Runs a task on the loop, or on this thread if the loop has shut down, and waits for it. */
     private void await(final Runnable task, final long timeoutNs)
     {
         if (isInside() || loop.isTerminated())
@@ -238,7 +238,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         return run;
     }
 
-    /** Waits for no room any more, and looks only when it is woken. Close next what is polled. */
+    /** Stops waiting for capacity, and cancels the timer. The caller then closes the polled agents. */
     @Override
     public void close()
     {
@@ -282,7 +282,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
             }
             catch (final Throwable ex)
             {
-                // An error, too: the loop goes on, and would call this again.
+                // Errors too: the loop keeps running, and would call the agent again.
                 end(ex);
                 return 1;
             }
@@ -314,7 +314,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
             }
             catch (final Throwable ex)
             {
-                // The loop has other agents.
+                // Not rethrown, because the loop has other agents.
                 onError.accept(ex);
             }
         }

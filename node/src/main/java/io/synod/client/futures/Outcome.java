@@ -6,9 +6,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /**
- * What the future of a request gives.
+ * What the future of a request completes with.
  *
- * @param <T> a sequence, an answer, or what a program makes of it.
+ * @param <T> a sequence, an answer, or a value that the application derives from the answer.
  */
 interface Outcome<T>
 {
@@ -27,7 +27,7 @@ interface Outcome<T>
     {
     };
 
-    /** What the state machine has answered. */
+    /** The state machine's answer. */
     Outcome<byte[]> ANSWER = new Outcome<>()
     {
         @Override
@@ -44,9 +44,9 @@ interface Outcome<T>
     };
 
     /**
-     * What a program makes of the answer, or of the reason why there is none.
+     * A value that the application derives from the answer or the failure.
      *
-     * @param next gets one of both, and null for the other.
+     * @param next gets either the answer or the failure; the other argument is null.
      */
     record Continued<T>(BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next) implements Outcome<T>
     {
@@ -76,22 +76,22 @@ interface Outcome<T>
         return false;
     }
 
-    /** The command was acknowledged, and no answer is waited for. */
+    /** The result for an acknowledged command whose answer is not awaited. */
     default T ofAck(final long sequence)
     {
         return null;
     }
 
-    /** The answer of the state machine has come, and the future waited for nothing else. */
+    /** The result for the state machine's answer, if there is no continuation. */
     default T ofAnswer(final byte[] answer)
     {
         return null;
     }
 
     /**
-     * Goes on with the answer, or with the reason why there is none.
+     * Runs the continuation with the answer or the failure.
      *
-     * @return what the future waits for now; null for nothing.
+     * @return the stage that the future now waits for; null if there is no continuation.
      */
     default CompletionStage<T> goOn(final byte[] answer, final Throwable reason)
     {

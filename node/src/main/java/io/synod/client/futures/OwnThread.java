@@ -14,14 +14,14 @@ import io.synod.process.FaultStop;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.NapIdleStrategy;
 
-/** Gives an agent a thread of its own. Has only one at a time: the next one is started after a fault. */
+/** Runs an agent on a dedicated thread. There is one thread at a time; the next is started after a fault. */
 final class OwnThread implements Pollers
 {
     /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */
     private static final long REST_NS = 50_000_000L;
 
     private final Supplier<IdleStrategy> idleStrategies;
-    /** Of the present thread, and of the next one. */
+    /** Reused by the next thread. */
     private IdleStrategy idleStrategy;
 
     OwnThread(final Supplier<IdleStrategy> idleStrategies)

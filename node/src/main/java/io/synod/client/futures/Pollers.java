@@ -6,17 +6,17 @@ import java.util.function.Consumer;
 
 import org.agrona.concurrent.Agent;
 
-/** Threads that call agents again and again. */
+/** Threads that call agents repeatedly. */
 @FunctionalInterface
 interface Pollers
 {
     /** An agent that is called until it is closed, or until it throws. */
     interface Polled extends AutoCloseable
     {
-        /** There is something for the agent to do. Any thread may call this. */
+        /** Signals that the agent has work. Any thread may call this. */
         void wake();
 
-        /** Whether a fault has ended the thread without the agent being told. */
+        /** Whether a fault has stopped the thread without notifying the agent. */
         default boolean hasFailed()
         {
             return false;
@@ -28,11 +28,11 @@ interface Pollers
     }
 
     /**
-     * Starts an agent, and does not wait for that.
+     * Starts an agent asynchronously.
      *
-     * @param agent     to be called by one thread.
-     * @param isResting whether the agent had nothing to do when it was called last, and waits for nothing.
-     * @param onError   gets what the agent throws, which ends it.
+     * @param agent     called by a single thread.
+     * @param isResting whether the agent was idle in its last call, and has nothing pending.
+     * @param onError   receives an exception from the agent, which stops it.
      */
     Polled start(Agent agent, BooleanSupplier isResting, Consumer<Throwable> onError);
 }

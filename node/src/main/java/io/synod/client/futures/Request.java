@@ -9,16 +9,16 @@ import io.synod.Consistency;
 import io.synod.client.aeron.RemoteClient;
 
 /**
- * A command or a query, its future, and what that gives.
+ * A command or a query, with its future and the kind of its result.
  *
  * @param count       as in {@link Commands}, like {@code number}; 1 for a query.
- * @param consistency of a query; null for a command.
+ * @param consistency the consistency of a query; null for a command.
  * @param <T>         a sequence or an answer.
  */
 record Request<T>(
     DirectBuffer bytes, int count, long number, Consistency consistency, Outcome<T> outcome, AppendFuture<T> future)
 {
-    /** Returns its id, or a code of {@link io.synod.Appender}. */
+    /** Returns the request id, or a code of {@link io.synod.Appender}. */
     long send(final RemoteClient client)
     {
         if (consistency != null)
@@ -33,17 +33,16 @@ record Request<T>(
             client.offer(bytes, 0, bytes.capacity()) : client.submit(bytes, 0, bytes.capacity());
     }
 
-    /** Settles the future. */
     void onAck(final long sequence)
     {
         future.settle(outcome.ofAck(sequence));
     }
 
     /**
-     * Settles the future, unless the program goes on with the answer.
+     * Settles the future, unless the application has a continuation.
      *
-     * @param reason why there is none; null if there is one.
-     * @return what the future waits for now; null if it is settled.
+     * @param reason why there is no answer; null if there is one.
+     * @return the stage that the future now waits for; null if it is settled.
      */
     CompletionStage<T> onAnswer(final byte[] answer, final Throwable reason)
     {
