@@ -7,7 +7,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 
-/** Reads the commands of a batch one after the other. */
+/** Iterates over the commands of a batch. */
 final class CommandWalk
 {
     private static final int PREFIX_LENGTH = 32;
@@ -45,7 +45,7 @@ final class CommandWalk
         }
     }
 
-    /** The first bytes as text, with a point for each that is not printable. */
+    /** Returns the first bytes as text, with a dot for each unprintable byte. */
     private static String prefix(final DirectBuffer buffer, final int offset, final int length)
     {
         final StringBuilder printable = new StringBuilder(length);

@@ -13,8 +13,8 @@ import picocli.CommandLine.Unmatched;
 import io.synod.protocol.ConfigException;
 
 /**
- * Shows a command in the list that is not in synod.jar, as the gateways, which need several times as much as all the
- * others together. The script {@code synod} runs it itself, so this is called only without the source tree.
+ * A placeholder for a command that is not in synod.jar, such as a gateway, whose libraries are several times larger
+ * than that jar. The {@code synod} script runs the real command, so this is reached only without the script.
  */
 @Command
 final class ElsewhereCommand implements Callable<Integer>

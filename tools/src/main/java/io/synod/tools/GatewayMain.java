@@ -11,7 +11,7 @@ import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.StandardOutput;
 
-/** Runs the commands of a jar with a gateway: its own, and {@code synod node}, which may have the gateway beside. */
+/** Runs the commands of a gateway's jar: the gateway's own, and {@code synod node}, which may host the gateway. */
 public final class GatewayMain
 {
     private GatewayMain()
@@ -19,8 +19,8 @@ public final class GatewayMain
     }
 
     /**
-     * Ends the process with the exit code of the command. The arguments are the gateway's options, with or without its
-     * name before them; or {@code node} and the options of that command.
+     * Runs a command, and exits with its code. The arguments are the gateway's options, optionally after its name; or
+     * {@code node} and that command's options.
      */
     public static void run(final String name, final Supplier<GatewayCommand> command, final String... args)
     {

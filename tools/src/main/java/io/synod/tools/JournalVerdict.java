@@ -14,7 +14,7 @@ final class JournalVerdict
     {
     }
 
-    /** Prints the damages of a journal that was scanned to its end; nothing if it is sound. Returns the exit code. */
+    /** Prints the damage in a journal that was scanned to its end, if there is any. Returns the exit code. */
     static int print(final JournalInspection journal, final PrintWriter out)
     {
         int exitCode = JournalCommand.SOUND;

@@ -14,7 +14,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.tools.cluster.JsonLines;
 
-/** Prints JSON for programs: one object in each line. Ballots are texts, as {@code "round.member"}. */
+/** Prints one JSON object per line. Ballots are strings of the form {@code "round.member"}. */
 final class JsonRecordPrinter implements RecordPrinter
 {
     private final JsonLines lines;
@@ -60,7 +60,7 @@ final class JsonRecordPrinter implements RecordPrinter
         });
     }
 
-    /** Prints a damage. Called after all records. */
+    /** Prints one damaged place. Called after all records. */
     void onDamage(final JournalDamage damage)
     {
         lines.print(json ->

@@ -51,7 +51,7 @@ public final class SynodCommand extends CommandGroup
         "subscriptions", "backup", "restore", "recover", "journal", "snapshot", "member", "keys", "xa", "simulate",
         "etcd", "zookeeper", "bench", "warm-up", "help");
 
-    /** Ends the process with the exit code of the subcommand. */
+    /** Runs a subcommand, and exits with its code. */
     public static void main(final String[] args)
     {
         if (args.length > 0 && "node".equals(args[0]))

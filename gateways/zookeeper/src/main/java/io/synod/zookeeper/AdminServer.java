@@ -29,7 +29,7 @@ final class AdminServer implements AutoCloseable
 
     private final Reports reports;
     private final Digests digests;
-    /** The thread of the connections, which knows the answers. */
+    /** The connection thread, which owns the state that the reports read. */
     private final ScheduledExecutorService loop;
     private final PageServer server;
 

@@ -11,11 +11,11 @@ import io.synod.tree.TreeError;
 import io.synod.tree.TreeOp;
 import io.synod.tree.TreeOp.Lifetime;
 
-/** Requests that change the tree, in its words, and their results as clients know them. */
+/** Decodes ZooKeeper's write requests into tree operations, and encodes their results. */
 final class ChangeRequests
 {
-    /** Of a request, and of the result of each: those of several changes have one for each. */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    /** A request's operations and the opcode of each. Only a {@code multi} has more than one. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Changes(List<TreeOp> ops, int[] types)
     {
     }
@@ -58,7 +58,9 @@ final class ChangeRequests
         return new Changes(ops, types.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /** Reads what stands before each part of a list. Returns {@link OpCode#ERROR} at the end. */
+    /**
+     * Reads the header of the next part of a {@code multi}, and returns its opcode, or {@link OpCode#ERROR} at the end.
+     */
     static int readHead(final RecordReader in)
     {
         final int type = in.readInt();
@@ -92,7 +94,8 @@ final class ChangeRequests
             case PERSISTENT, SEQUENTIAL -> Lifetime.PERSISTENT;
             case EPHEMERAL, EPHEMERAL_SEQUENTIAL -> Lifetime.EPHEMERAL;
             case CONTAINER -> Lifetime.CONTAINER;
-            // The tree refuses an unknown mode, as one without a time to live: so it takes a zxid, as in a ZooKeeper.
+            // An unknown mode becomes a TTL node without a TTL. The tree rejects that and uses up a zxid, like
+            // ZooKeeper.
             default -> Lifetime.TTL;
         };
         final long ttlMs = mode == TTL || mode == TTL_SEQUENTIAL ? wantedTtlMs : 0;
@@ -137,7 +140,7 @@ final class ChangeRequests
         out.writeInt(OpCode.ERROR).writeBoolean(true).writeInt(-1);
     }
 
-    /** Those are answered with the state of the node too. */
+    /** Whether the response to this kind of create also has the node's stat. */
     private static boolean isLongCreate(final int type)
     {
         return type == OpCode.CREATE2 || type == OpCode.CREATE_CONTAINER || type == OpCode.CREATE_TTL;

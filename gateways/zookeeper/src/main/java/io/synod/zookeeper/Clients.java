@@ -16,13 +16,13 @@ import io.synod.OrderedLog;
 import io.synod.tree.Applied;
 import io.synod.tree.TreeRequest;
 
-/** All clients of a gateway. Used by the thread of their connections alone. */
+/** All clients of a gateway. Only the connection thread uses this class. */
 final class Clients implements TreeLine.Listener
 {
-    /** How often the members are told who was heard. */
+    /** How often the gateway reports its active sessions to the members. */
     static final long TOUCH_MS = 1_000;
     /**
-     * After this long without a word from the members, clients are better off elsewhere: their sessions may end soon.
+     * If the members do not respond for this long, clients should move to another server before their sessions expire.
      */
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
     /** How long handshakes may wait for a leader. An election takes less, so most clients do not notice one. */
@@ -37,15 +37,15 @@ final class Clients implements TreeLine.Listener
     private final NanoClock clock;
     private final Set<Connection> all = new HashSet<>();
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
-    /** With answers and events that were written, but not sent. */
+    /** Connections with responses or events that were written but not flushed. */
     private final List<Connection> unsent = new ArrayList<>();
-    /** Their next request is for the members, and the line is full. They take turns. */
+    /** Connections whose next request must go to the members while the {@link TreeLine} is full. They take turns. */
     private final Set<Connection> awaitingRoom = new LinkedHashSet<>();
     private final ClusterSigns cluster;
     /** When a leader was last known, or the gateway started. */
     private long ledNs;
     private boolean isSweeping;
-    /** When the members were told last who was heard; 0 if they have confirmed it. */
+    /** When the unconfirmed report of active sessions was sent; 0 if there is none. */
     private long toldNs;
 
     Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterSigns cluster)
@@ -83,7 +83,7 @@ final class Clients implements TreeLine.Listener
         return digests;
     }
 
-    /** The timeout of a session whose client asks for one. */
+    /** Negotiates a session timeout: clamps the client's wish to the allowed range. */
     int timeoutOf(final int wantedMs)
     {
         return Math.max(GatewayConfig.MIN_TIMEOUT_MS, Math.min(maxTimeoutMs, wantedMs));
@@ -114,14 +114,14 @@ final class Clients implements TreeLine.Listener
         return nowNs - ledNs;
     }
 
-    /** Whether the members take long to answer, so that clients are to go elsewhere. */
+    /** Whether the members are slow or unreachable, so that clients should use another server. */
     private boolean isStalled()
     {
         return leaderlessNs() > MAX_SILENCE_NS || !cluster.isCurrent().getAsBoolean() ||
             toldNs != 0 && clock.nanoTime() - toldNs > MAX_SILENCE_NS;
     }
 
-    /** What health checks are told. As in ZooKeeper, a server without a leader does not serve. */
+    /** The result for health checks. As in ZooKeeper, a server without a leader does not serve. */
     boolean isServing()
     {
         return cluster.hasLeader().getAsBoolean() && !isStalled();
@@ -138,7 +138,7 @@ final class Clients implements TreeLine.Listener
         all.add(connection);
     }
 
-    /** The session goes on, until its time is over. */
+    /** Forgets a connection. Its session stays open until it times out. */
     void remove(final Connection connection)
     {
         all.remove(connection);
@@ -155,10 +155,10 @@ final class Clients implements TreeLine.Listener
         bySession.put(connection.session(), connection);
     }
 
-    /** Called once in {@link #TOUCH_MS}. */
+    /** Keeps the active sessions alive, and checks timeouts. Called every {@link #TOUCH_MS}. */
     void touch()
     {
-        // For statistics: clients see it before they are answered.
+        // Only for statistics: a response catches up by itself.
         line.catchUp();
         all().forEach(Connection::onSecond);
         if (isStalled())
@@ -178,7 +178,9 @@ final class Clients implements TreeLine.Listener
         }
     }
 
-    /** Has the members delete emptied containers and expired TTL nodes, if there are any at this wall-clock time. */
+    /**
+     * Asks the members to delete emptied containers and expired TTL nodes, if there are any at this wall-clock time.
+     */
     void sweep(final long timeMs)
     {
         line.catchUp();
@@ -203,7 +205,7 @@ final class Clients implements TreeLine.Listener
         }
     }
 
-    /** What clients know may be wrong. They come back, and ask for what they have missed. */
+    /** Steps were missed, so clients may have missed events. They reconnect and set their watches again. */
     @Override
     public void onReplaced()
     {
@@ -231,7 +233,9 @@ final class Clients implements TreeLine.Listener
         onRest();
     }
 
-    /** A client has read its answers. That is noticed in the middle of sending, and others have their turn first. */
+    /**
+     * Resumes a connection whose socket is writable again. This is deferred, because Netty reports it during a flush.
+     */
     void goOnLater(final Connection connection)
     {
         line.execute(() ->
@@ -246,7 +250,7 @@ final class Clients implements TreeLine.Listener
         unsent.add(connection);
     }
 
-    /** Sends all that was written: one call for many answers. */
+    /** Flushes all connections, so that one system call sends many responses. */
     @Override
     public void onRest()
     {

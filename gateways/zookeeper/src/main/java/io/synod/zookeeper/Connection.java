@@ -25,27 +25,30 @@ import io.synod.tree.TreeRequest;
 import io.synod.tree.TreeView;
 
 /**
- * A client. Its requests are answered in their order: changes are sent to the members at once, and what stands behind
- * one waits until its step is seen here.
+ * One client connection. Responses are sent in request order. A write goes to the members at once, and later requests
+ * wait until this gateway has seen the write's step.
  * <p>
- * A request that was begun is answered in its turn, whether the client reads or not: later, the tree would show changes
- * that stand behind it. So memory is bounded by not beginning requests. They stay in the inbox, and then in the socket.
+ * A request that was started is answered as soon as its turn comes, even if the client is not reading: later, the tree
+ * would show writes that follow it. So memory is bounded by not starting requests, which then stay in the inbox and in
+ * the socket.
  */
 final class Connection implements ReadRequests.Reader
 {
-    /** No request is begun while the client has this many under way, or this many bytes of them. */
+    /** No request is started while the client has this many requests, or this many bytes, in flight. */
     private static final int MAX_REQUESTS = 1_000;
     private static final int MAX_REQUEST_BYTES = 4 << 20;
-    /** Nor while this many reads wait behind changes: their answers may be long, and are made all at once. */
+    /**
+     * No request is started while this many reads wait for writes: their responses may be large, and are built at once.
+     */
     static final int MAX_WAITING_READS = 32;
-    /** Nothing more is read from the socket while the inbox takes this much of the heap. */
+    /** The socket is not read while the inbox uses this much heap. */
     private static final int MAX_INBOX_BYTES = 64 << 10;
     private static final int FRAME_OVERHEAD = 32;
-    /** Events cannot be held back: a client that leaves this much unread loses its connection. */
+    /** Events cannot be delayed, so a client that leaves this many bytes unread is disconnected. */
     static final int MAX_UNSENT_BYTES = 64 << 20;
-    /** All go with each change, so they must fit into a command beside the longest request. */
+    /** Every write carries all of the client's identities, so they must fit into a command with the longest request. */
     private static final int MAX_IDENTITY_LETTERS = 64 << 10;
-    /** How long a client may take to ask for a session, and to read the last answers of a connection that ends. */
+    /** How long a client may take to send its handshake, and to read the last responses of a closing connection. */
     static final int PATIENCE_SECONDS = 10;
     private static final int SYNC_CONNECTED = 3;
 
@@ -57,9 +60,9 @@ final class Connection implements ReadRequests.Reader
         private final RecordReader in;
         private final int length;
         private final long startNs = System.nanoTime();
-        /** Of changes: what each is. */
+        /** The opcode of each operation of a write. */
         private int[] types;
-        /** Known before its turn. */
+        /** An error that was found before the request's turn. */
         private int error;
         private boolean isWaiting;
         private Applied step;
@@ -78,18 +81,18 @@ final class Connection implements ReadRequests.Reader
     private final TreeLine line;
     private final ConnectionStats stats;
     private final Deque<Request> requests = new ArrayDeque<>();
-    /** Requests that have come, and were not begun. */
+    /** Requests that have arrived but were not started. */
     private final Deque<byte[]> inbox = new ArrayDeque<>();
     private int inboxBytes;
     private int requestBytes;
     private int waitingReads;
-    /** Until it is closed; 0 if it may stay. */
+    /** Seconds until the connection is closed; 0 if there is no deadline. */
     private int secondsLeft = PATIENCE_SECONDS;
     private List<Identity> identities;
     private boolean hasBegun;
-    /** Null before the client has asked for a session, and after it has got the answer. */
+    /** Null except while a handshake is in progress. */
     private Handshake handshake;
-    /** A step that the members made after the handshake arrived; 0 until one is known. */
+    /** A step that the members applied after the handshake arrived; 0 until one is known. */
     private long knownStep;
     private long session;
     private long attachment;
@@ -124,7 +127,7 @@ final class Connection implements ReadRequests.Reader
         return attachment;
     }
 
-    /** Whether its client has sent anything since the last call. */
+    /** Returns whether the client has sent anything since the last call. */
     boolean takeHeard()
     {
         final boolean heard = wasHeard;
@@ -132,7 +135,7 @@ final class Connection implements ReadRequests.Reader
         return heard;
     }
 
-    /** Seconds are counted, not measured: those in which this process stands still are not held against a client. */
+    /** Counts ticks instead of reading a clock, so that a pause of this process does not time a client out. */
     void onSecond()
     {
         if (secondsLeft > 0 && --secondsLeft == 0 || handshake != null && !clients.allowsHandshake(handshake.sinceNs()))
@@ -141,7 +144,7 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** A request without its length. */
+    /** Receives a request, without its length prefix. */
     void onFrame(final byte[] frame)
     {
         wasHeard = true;
@@ -154,7 +157,7 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** Begins the requests for which there is room. Call this whenever there may be more. */
+    /** Starts as many requests as the limits allow. Call this whenever capacity may have become free. */
     void goOn()
     {
         while (!isEnding && !inbox.isEmpty() && hasRoom())
@@ -190,7 +193,7 @@ final class Connection implements ReadRequests.Reader
 
     private void take(final byte[] frame)
     {
-        // Its pings may stand far behind, in the socket.
+        // Progress counts as activity, because the client's pings may be stuck in the socket behind other requests.
         wasHeard = true;
         try
         {
@@ -223,8 +226,8 @@ final class Connection implements ReadRequests.Reader
         }
         else if (handshake.isResuming() && knownStep == 0)
         {
-            // Only a request without effect may be stuck in the queue of a member that is cut off: an attach would
-            // later take the session away from the server to which the client has moved meanwhile.
+            // Send a request without effect first. An attach could be stuck in the queue of an isolated member, and
+            // would later take the session from the server to which the client has moved.
             line.send(TreeRequest::hello, step -> onMembersReached(step, frame));
         }
         else
@@ -236,7 +239,7 @@ final class Connection implements ReadRequests.Reader
     /** Closes the connection unless the handshake can continue after this step. */
     private boolean survives(final Applied step)
     {
-        // A client that knows more than the members comes from another cluster.
+        // A client that has seen a later zxid than the members comes from another cluster.
         if (step == null || isEnding || !channel.isActive() || step.view().zxid() < handshake.lastZxid() ||
             step.error() == TreeError.SESSION_MOVED)
         {
@@ -245,7 +248,9 @@ final class Connection implements ReadRequests.Reader
         return !isEnding;
     }
 
-    /** Queues the handshake again, because its second command has to wait for room in the line as well. */
+    /**
+     * Queues the handshake again, because its second command must also wait until the {@link TreeLine} has capacity.
+     */
     private void onMembersReached(final Applied step, final byte[] frame)
     {
         if (survives(step))
@@ -341,7 +346,7 @@ final class Connection implements ReadRequests.Reader
         {
             if (step == null)
             {
-                // It may have been done, or not: the client learns that by a lost connection.
+                // The outcome is unknown, which ZooKeeper's protocol reports as a lost connection.
                 close();
                 return;
             }
@@ -352,7 +357,7 @@ final class Connection implements ReadRequests.Reader
         });
     }
 
-    /** The client has proved who it is: it has this identity beside the others. */
+    /** Adds an identity that the client has authenticated. */
     void prove(final Identity identity)
     {
         if (!identities.contains(identity))
@@ -375,7 +380,7 @@ final class Connection implements ReadRequests.Reader
         {
             clients.digests().identitiesOf(proof).forEach(this::prove);
         }
-        // The address is known anyway, and so is a certificate if the client has shown one.
+        // These schemes need no proof: the address, and any certificate, are known from the connection.
         final boolean isProved = isKnown || (scheme.equals("ip") || scheme.equals("x509")) &&
             identities.stream().anyMatch(identity -> identity.scheme().equals(scheme));
         send(head(OpCode.AUTH_XID, 0, isProved ? TreeError.OK : RequestError.AUTH_FAILED));
@@ -402,7 +407,7 @@ final class Connection implements ReadRequests.Reader
     {
         if (request.step != null && request.step.error() == TreeError.SESSION_MOVED)
         {
-            // An earlier change may be lost, or another connection has the session: the client learns both by this.
+            // An earlier write may be lost, or another connection has the session. A disconnect reports both.
             close();
             return;
         }
@@ -449,13 +454,13 @@ final class Connection implements ReadRequests.Reader
         return request.step.error();
     }
 
-    /** Begins with room for the length. */
+    /** Starts a response, with a placeholder for its length. */
     private static RecordWriter head(final int xid, final long zxid, final int error)
     {
         return new RecordWriter().writeInt(0).writeInt(xid).writeLong(zxid).writeInt(error);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // If it fails, the channel is closed.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
     private void send(final RecordWriter out)
     {
         if (channel.isActive() && channel.bytesBeforeWritable() > MAX_UNSENT_BYTES)
@@ -495,7 +500,7 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** The session has ended, or goes on at another connection. */
+    /** The session has ended, or has moved to another connection. */
     void onSessionGone(final Applied step)
     {
         final Request first = requests.peek();
@@ -507,7 +512,7 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** Closes the connection when all that was written has gone out, or the client takes too long to read it. */
+    /** Closes the connection once all responses have been sent, or the client has taken too long to read them. */
     private void end()
     {
         if (isEnding)
@@ -520,7 +525,7 @@ final class Connection implements ReadRequests.Reader
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // It closes in any case.
+    @SuppressWarnings("FutureReturnValueIgnored") // The close cannot be refused.
     void close()
     {
         isEnding = true;

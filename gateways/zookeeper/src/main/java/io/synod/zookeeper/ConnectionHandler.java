@@ -19,7 +19,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
 import io.synod.tree.Identity;
 
-/** Hands what comes from a socket to its {@link Connection}. */
+/** Passes a socket's frames and events to its {@link Connection}. */
 final class ConnectionHandler extends ChannelInboundHandlerAdapter
 {
     private final Clients clients;
@@ -41,7 +41,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
         clients.add(connection);
     }
 
-    /** A client that has shown a certificate gets the identity that it names. */
+    /** Gives a client with a certificate the {@code x509} identity of its subject. */
     @Override
     public void userEventTriggered(final ChannelHandlerContext context, final Object event)
     {
@@ -54,7 +54,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
             }
             catch (final SSLPeerUnverifiedException ex)
             {
-                // It has shown none, and needs none then.
+                // The client has no certificate, and none is required.
                 context.fireUserEventTriggered(event);
             }
         }
@@ -96,17 +96,17 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {
-        // It answers nothing more: a late read would leave a watch.
+        // Stops processing requests, because a late read would leak a watch.
         connection.close();
         clients.remove(connection);
     }
 
-    /** A broken connection, or a fault of this class: the client comes back, and others go on. */
+    /** Closes only this connection, after a network error or a bug. The client reconnects. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // It closes in any case.
+    @SuppressWarnings("FutureReturnValueIgnored") // The close cannot be refused.
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
-        // Encryption that fails comes inside of another one.
+        // Netty wraps TLS errors in a DecoderException.
         final Throwable reason =
             cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (!(reason instanceof IOException))

@@ -5,7 +5,7 @@ import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What operators are told of a connection. */
+/** The statistics of one connection, for operators. */
 final class ConnectionStats
 {
     private final String address;
@@ -18,7 +18,7 @@ final class ConnectionStats
     private long lastAnswerMs;
     private long lastLatencyMs;
 
-    /** Begins to count, both for this connection and in {@code all}, the counts of the whole gateway. */
+    /** Counts both for this connection and in {@code all}, the totals of the gateway. */
     ConnectionStats(final SocketAddress address, final ServerCounts all)
     {
         this.address = String.valueOf(address);
@@ -59,7 +59,7 @@ final class ConnectionStats
         lastLatencyMs = tookNs / 1_000_000;
     }
 
-    /** The traffic, by the names of ZooKeeper's admin server. */
+    /** The traffic figures, under the names that ZooKeeper's admin server uses. */
     Map<String, Object> traffic(final int queued)
     {
         final Map<String, Object> figures = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ final class ConnectionStats
         return figures;
     }
 
-    /** The traffic, and how the session goes. */
+    /** The traffic figures, and those of the session. */
     Map<String, Object> all(final int queued, final long session, final int timeoutMs)
     {
         final Map<String, Object> figures = traffic(queued);

@@ -10,10 +10,10 @@ import java.util.List;
 
 import io.synod.tree.Identity;
 
-/** Identities that are proved by a name and a password. */
+/** Authenticates the {@code digest} scheme: a user name and a password. */
 final class Digests
 {
-    /** Whose it is may do everything; null if nobody may. */
+    /** The superuser's digest; null if there is no superuser. */
     private final String superDigest;
 
     Digests(final String superDigest)
@@ -21,7 +21,7 @@ final class Digests
         this.superDigest = superDigest;
     }
 
-    /** The identities of a name and password with a colon between them. */
+    /** Returns the identities that {@code name:password} proves. */
     List<Identity> identitiesOf(final byte[] nameAndPassword)
     {
         final String text = new String(nameAndPassword, StandardCharsets.UTF_8);

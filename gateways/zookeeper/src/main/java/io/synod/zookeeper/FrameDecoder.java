@@ -8,22 +8,22 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 
-/** Makes requests of bytes: each has its length before it. A connection may begin with a word of four letters. */
+/** Splits a byte stream into length-prefixed requests. A connection may instead start with a four-letter word. */
 final class FrameDecoder extends ByteToMessageDecoder
 {
-    /** As ZooKeeper's own limit. */
+    /** The same limit as ZooKeeper's. */
     static final int MAX_LENGTH = 0xfffff;
 
     private boolean hasBegun;
     private boolean hasWord;
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // It closes in any case.
+    @SuppressWarnings("FutureReturnValueIgnored") // The close cannot be refused.
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
     {
         if (hasWord)
         {
-            // Such as a line break. It must not close the connection before the answer has been sent.
+            // Ignores what follows the word, such as a line break, so that the connection stays open for the response.
             in.skipBytes(in.readableBytes());
         }
         if (in.readableBytes() < Integer.BYTES)

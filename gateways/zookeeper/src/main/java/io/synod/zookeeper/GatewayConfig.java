@@ -16,7 +16,7 @@ public final class GatewayConfig
     /** The session timeouts of a ZooKeeper with the default tick time. */
     static final int MIN_TIMEOUT_MS = 4_000;
     static final int DEFAULT_MAX_TIMEOUT_MS = 40_000;
-    /** The members sweep this often without being asked. */
+    /** The members sweep this often even if no gateway asks them to. */
     static final Duration DEFAULT_CONTAINER_CHECK = Duration.ofMinutes(1);
     private static final Duration SHORTEST_CONTAINER_CHECK = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT = Duration.ofDays(24);
@@ -150,7 +150,7 @@ public final class GatewayConfig
         return copy;
     }
 
-    /** For tests: by this clock the gateway judges whether the members have been silent for too long. */
+    /** For tests: sets the clock that decides whether the members have been silent for too long. */
     GatewayConfig withClock(final NanoClock newClock)
     {
         final GatewayConfig copy = copy();
@@ -178,13 +178,13 @@ public final class GatewayConfig
         return clock;
     }
 
-    /** Null if there is none. */
+    /** Null if there is no admin server. */
     InetSocketAddress admin()
     {
         return admin;
     }
 
-    /** Null if there is no encryption. */
+    /** Null without TLS. */
     PemFiles tls()
     {
         return tls;

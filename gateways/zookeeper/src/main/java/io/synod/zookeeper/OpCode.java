@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
-/** Numbers of the protocol. */
+/** The opcodes and special xids of ZooKeeper's protocol. */
 final class OpCode
 {
     static final int CREATE = 1;
@@ -32,10 +32,10 @@ final class OpCode
     static final int ADD_WATCH = 106;
     static final int WHO_AM_I = 107;
     static final int CLOSE_SESSION = -11;
-    /** Of a result in a list. */
+    /** Marks a failed result, and the end, of a {@code multi}. */
     static final int ERROR = -1;
 
-    /** Of requests that have no number of their own. */
+    /** The xids of messages that do not respond to a numbered request. */
     static final int NOTIFICATION_XID = -1;
     static final int AUTH_XID = -4;
 
@@ -43,7 +43,7 @@ final class OpCode
     {
     }
 
-    /** As operators know it from the last operation of a connection. */
+    /** The abbreviation that ZooKeeper reports as a connection's last operation. */
     static String nameOf(final int type)
     {
         return switch (type)

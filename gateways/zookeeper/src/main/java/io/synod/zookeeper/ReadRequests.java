@@ -12,10 +12,10 @@ import io.synod.tree.TreeError;
 import io.synod.tree.TreeView;
 import io.synod.tree.Znode;
 
-/** Answers requests that change nothing, from the tree as it is, and sets their watches. */
+/** Answers read requests from the local tree, and sets their watches. */
 final class ReadRequests
 {
-    /** Who asks. */
+    /** The client that sent a request. */
     interface Reader extends Watcher
     {
         List<Identity> identities();
@@ -23,7 +23,7 @@ final class ReadRequests
 
     private static final int PERSISTENT = 0;
     private static final int PERSISTENT_RECURSIVE = 1;
-    /** Of the answer to several reads. Clients for Java take 1 MiB, unless they are told otherwise. */
+    /** The size limit of a {@code multi} read's response. Java clients accept 1 MiB by default. */
     private static final int MAX_MULTI_BYTES = 8 << 20;
 
     private final Watches watches;
@@ -33,7 +33,7 @@ final class ReadRequests
         this.watches = watches;
     }
 
-    /** Writes the answer, or throws a {@link RequestError}: what it has written then is not to be sent. */
+    /** Writes the response's body. After a {@link RequestError}, the caller must discard what was written. */
     void answer(
         final int type, final RecordReader in, final TreeView view, final Reader reader, final RecordWriter out)
     {
@@ -41,7 +41,7 @@ final class ReadRequests
         {
             case OpCode.PING ->
             {
-                // The head of the reply says it all.
+                // The response has only a header.
             }
             case OpCode.EXISTS -> exists(in, view, reader, out);
             case OpCode.GET_DATA, OpCode.GET_CHILDREN, OpCode.GET_CHILDREN2 -> read(type, in, view, reader, out);
@@ -65,13 +65,13 @@ final class ReadRequests
             case OpCode.ADD_WATCH -> addWatch(in.readText(), in.readInt(), reader, out);
             case OpCode.SET_WATCHES, OpCode.SET_WATCHES2 ->
                 watches.resume(reader, MissedWatches.read(type, in), view);
-            // Members are changed by their own administrators, so it is as if this were switched off.
+            // Membership is changed with Synod's own commands.
             case OpCode.RECONFIG -> throw new RequestError(RequestError.RECONFIG_DISABLED);
             default -> throw new RequestError(TreeError.UNIMPLEMENTED);
         }
     }
 
-    /** What stands before the password or its hash. */
+    /** Returns the user name of a digest identity, or the id of any other. */
     private static String userOf(final Identity identity)
     {
         return identity.scheme().equals("digest") ? identity.id().split(":")[0] : identity.id();
@@ -135,14 +135,14 @@ final class ReadRequests
         }
     }
 
-    /** Each read has a result of its own. */
+    /** Answers a {@code multi} of reads. Each read succeeds or fails separately. */
     private void readAll(final RecordReader in, final TreeView view, final Reader reader, final RecordWriter out)
     {
         for (int type = ChangeRequests.readHead(in); type != OpCode.ERROR; type = ChangeRequests.readHead(in))
         {
             if (type != OpCode.GET_DATA && type != OpCode.GET_CHILDREN)
             {
-                // It refuses the whole request.
+                // Rejects the whole request.
                 throw new RequestError(RequestError.MARSHALLING_ERROR);
             }
             final RecordWriter answer = new RecordWriter();
@@ -163,7 +163,7 @@ final class ReadRequests
         ChangeRequests.writeEnd(out);
     }
 
-    /** Hashes of passwords are for those who may change the list. */
+    /** Shows password hashes only to callers who may change the ACL. */
     private static void acl(final Znode node, final Reader reader, final RecordWriter out)
     {
         final boolean isAdmin = AccessRules.allows(node.acl(), Acl.ADMIN, reader.identities());

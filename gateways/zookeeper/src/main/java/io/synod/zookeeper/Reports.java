@@ -14,12 +14,12 @@ import io.synod.tree.Identity;
 import io.synod.tree.TreeView;
 
 /**
- * What operators may ask a server, by the names that ZooKeeper's admin server has for the questions and for the
- * figures. Nothing here changes anything. Used by the thread of the connections alone.
+ * The read-only reports for operators, with the command and field names of ZooKeeper's admin server. Only the
+ * connection thread uses this class.
  */
 final class Reports
 {
-    /** Tools compare it. Behind the number of the protocol's release comes our own. */
+    /** The ZooKeeper version that tools compare, followed by Synod's. */
     static final String RELEASE = "3.9.6-synod-" + Release.NAME;
 
     /** ZooKeeper's text, which health checks match. */
@@ -39,7 +39,7 @@ final class Reports
         private String word()
         {
             final String last = names.get(names.size() - 1);
-            // No word of ZooKeeper names the leader, but conf has the same addresses.
+            // ZooKeeper has no four-letter word for the leader, but conf reveals the same addresses.
             return last.equals("lead") ? "conf" : last;
         }
     }
@@ -74,7 +74,7 @@ final class Reports
         allowed = config.allowedWords();
     }
 
-    /** Takes where clients connect. */
+    /** Sets the client port, once it is bound. */
     void listensAt(final int newPort)
     {
         port = newPort;
@@ -123,7 +123,7 @@ final class Reports
         return facts.configuration(port);
     }
 
-    /** Empty if the member is alone. */
+    /** Empty for a cluster of one member. */
     String memberList()
     {
         return facts.memberList();
@@ -227,7 +227,7 @@ final class Reports
         return answer;
     }
 
-    /** What a server tells of itself. */
+    /** The {@code server_stats} object of a report. */
     Map<String, Object> serverStats()
     {
         final ServerCounts counts = clients.counts();
@@ -269,7 +269,7 @@ final class Reports
         return view == null ? 0 : view.nodeCount();
     }
 
-    /** As in a ZooKeeper, these three tell of watches of data, not of those of children. */
+    /** As in ZooKeeper, this and the next two reports cover data watches, not child watches. */
     Map<String, Object> watchSummary()
     {
         final WatchTable watches = clients.watches().ofData();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
-/** A request cannot be answered as it is. */
+/** A request fails with one of ZooKeeper's error codes. */
 final class RequestError extends RuntimeException
 {
     static final int MARSHALLING_ERROR = -5;
@@ -9,7 +9,7 @@ final class RequestError extends RuntimeException
     static final int AUTH_FAILED = -115;
     static final int RECONFIG_DISABLED = -123;
 
-    /** As the protocol numbers errors. */
+    /** The protocol's error code. */
     final int error;
 
     RequestError(final int error)

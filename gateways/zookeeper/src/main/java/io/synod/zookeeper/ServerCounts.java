@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
-/** What a server of this protocol tells of its work. */
+/** The packet and latency counters that a ZooKeeper server reports. */
 final class ServerCounts
 {
     private long received;
@@ -49,7 +49,7 @@ final class ServerCounts
         return sent;
     }
 
-    /** In milliseconds, as the others. */
+    /** In milliseconds, like the minimum and the maximum. */
     double averageLatency()
     {
         return answers == 0 ? 0 : latencyNs / 1e6 / answers;

@@ -11,14 +11,14 @@ import io.synod.protocol.Ballot;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** What is known of the member beside a gateway, in ZooKeeper's words. */
+/** Facts about the gateway's local member, in ZooKeeper's terms. */
 final class ServerFacts
 {
     private static final int TICK_MS = 2_000;
     private static final Pattern HEARD_PEER = Pattern.compile("(?m)^synod_hears\\{peer=\"(\\d+)\"} 1$");
 
     private final long startNs = System.nanoTime();
-    /** Null if the gateway has no member beside it. */
+    /** Null if the gateway has no local member. */
     private final SynodNode node;
     private final int maxTimeoutMs;
 
@@ -83,9 +83,9 @@ final class ServerFacts
     }
 
     /**
-     * The members, one a line, as they stand in {@code /zookeeper/config}. There is no second port for elections. Where
-     * clients connect is not known: each member knows only its own gateway. Empty if there is no member here, or, as
-     * with a ZooKeeper, if it is alone.
+     * The members, one per line, in the format of {@code /zookeeper/config}. There is no election port, and no client
+     * address, because each member knows only its own gateway. Empty without a local member and, as in ZooKeeper, for a
+     * cluster of one.
      */
     String memberList()
     {
@@ -110,7 +110,7 @@ final class ServerFacts
         return facts;
     }
 
-    /** How the server is configured. The port is where clients connect. */
+    /** The server's configuration, given its client port. */
     Map<String, Object> configuration(final int port)
     {
         final Map<String, Object> facts = new LinkedHashMap<>();
@@ -127,7 +127,7 @@ final class ServerFacts
         return facts;
     }
 
-    /** Bytes of snapshots, which have the tree, and of the log. */
+    /** The sizes of the snapshots, which contain the tree, and of the log, in bytes. */
     Map<String, Object> directories()
     {
         final String metrics = node == null ? "" : node.metrics();

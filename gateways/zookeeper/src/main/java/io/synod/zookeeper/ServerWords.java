@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 import io.synod.tree.Identity;
 
-/** Answers to words of four letters, by which tools look after a server. */
+/** Answers the four-letter words that monitoring tools send. */
 final class ServerWords
 {
     /** The words that ZooKeeper answers only while it serves clients. */
@@ -44,9 +44,9 @@ final class ServerWords
         {
             case "ruok" -> "imok";
             case "isro" -> clients.isServing() ? "rw" : "null";
-            // Nothing is traced.
+            // The trace mask: nothing is traced.
             case "gtmk" -> "0";
-            // Members compare their trees by themselves, and end one that differs.
+            // Members compare their trees automatically, and a member that differs stops.
             case "hash" -> "";
             case "conf" -> configuration();
             case "envi" -> "Environment:\n" + lines(reports.environment(), "=");
@@ -114,7 +114,7 @@ final class ServerWords
         return clients.all().stream().map(figures).map(ServerWords::connection).collect(Collectors.joining());
     }
 
-    /** The word of each figure; numbers of sessions and transactions are hexadecimal. */
+    /** Formats one connection as ZooKeeper does. Session and transaction ids are hexadecimal. */
     private static String connection(final Map<String, Object> figures)
     {
         final StringBuilder line = new StringBuilder(" /").append(figures.get("remote_socket_address"))
@@ -154,7 +154,7 @@ final class ServerWords
             reports.nodeCount() + "\n";
     }
 
-    /** Sessions of clients that are connected here, and the nodes of all sessions. */
+    /** Lists the sessions that are connected here, and the ephemeral nodes of all sessions. */
     private String sessions(final List<Identity> caller)
     {
         final List<Connection> connected =

@@ -21,35 +21,36 @@ import io.synod.tree.TreeRequest.Origin;
 import io.synod.tree.TreeView;
 
 /**
- * Sends commands to the tree, and learns each step of the member beside. So a command has been done when its step is
- * seen here, and all steps before it were. All is done on the thread of the connections, but for what the member calls.
+ * Sends commands to the tree, and receives every step that the local member applies. A command is complete once its
+ * step has been seen here, which implies all earlier steps. Everything runs on the connection thread, except the
+ * {@link TreeFollower} methods, which the member calls.
  */
 final class TreeLine implements TreeFollower
 {
-    /** What a step is handed to. */
+    /** Receives the steps. */
     interface Listener
     {
-        /** Called for each step, before whoever waits for it. */
+        /** Called for each step, before the step's {@link Waiter}. */
         void onStep(Applied step);
 
-        /** Steps were missed. */
+        /** Steps were missed, because the tree was replaced. */
         void onReplaced();
 
-        /** Called when no further step is there now. */
+        /** Called when all available steps have been delivered. */
         void onRest();
 
-        /** The members have taken a command, or it was lost: the line may be full no more. */
+        /** A command was decided or lost, so there may be capacity for another. */
         void onRoom();
     }
 
-    /** Waits for the step of a command; null stands for one that may or may not come. */
+    /** Receives the step of a command, or null if the outcome is unknown. */
     interface Waiter extends Consumer<Applied>
     {
     }
 
-    /** Steps that wait hold old parts of the tree in memory. */
+    /** Limits the queued steps, because each keeps an old version of the tree in memory. */
     private static final int MAX_UNSEEN = 64;
-    /** Well below the 4,096 from which the log blocks whoever sends one more: a few are sent though it is full. */
+    /** Well below the 4,096 at which the log blocks the sender, because a few commands ignore this limit. */
     static final int MAX_PENDING = 3_000;
     static final int MAX_PENDING_BYTES = 16 << 20;
 
@@ -58,14 +59,14 @@ final class TreeLine implements TreeFollower
     private final Listener listener;
     private final long sender = new SecureRandom().nextLong();
     private final Long2ObjectHashMap<Waiter> waiters = new Long2ObjectHashMap<>();
-    /** Empty stands for steps that were missed. */
+    /** An empty element means that steps were missed. */
     private final Queue<Optional<Applied>> steps = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isDue = new AtomicBoolean();
     private volatile boolean isWatching;
-    /** Steps of others behind the last one that was told at once. Of the thread that applies them. */
+    /** The steps queued since the connection thread was last woken. Only the applying thread uses this. */
     private int unseen;
     private long number;
-    /** Commands that the members do not have yet. */
+    /** Commands that are not decided yet. */
     private int pending;
     private int pendingBytes;
     private TreeView view;
@@ -77,7 +78,7 @@ final class TreeLine implements TreeFollower
         this.listener = listener;
     }
 
-    /** The tree behind the last step that was seen here; null before the first one. */
+    /** The tree after the last step that was seen here; null before the first one. */
     TreeView view()
     {
         return view;
@@ -94,7 +95,7 @@ final class TreeLine implements TreeFollower
         return pending >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES;
     }
 
-    /** Sends a command. Those that are sent one after the other are done in that order. */
+    /** Sends a command. Commands are applied in the order of the calls. */
     void send(final Function<Origin, byte[]> command, final Waiter waiter)
     {
         final Origin origin = new Origin(sender, ++number);
@@ -108,14 +109,14 @@ final class TreeLine implements TreeFollower
         });
     }
 
-    /** Sends a command that makes no step. Runs {@code done} when the members have it, or it was lost. */
+    /** Sends a command that causes no step. Runs {@code done} when it is decided or lost. */
     void report(final Function<Origin, byte[]> command, final Runnable done)
     {
         submit(command.apply(new Origin(sender, ++number)), isKnown -> done.run());
     }
 
-    /** Tells whether the members have the command; if not, it may still be done. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The listener is told.
+    /** Passes true to {@code onEnd} if the command was decided. After false, it may still be applied. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback handles both outcomes.
     private void submit(final byte[] command, final Consumer<Boolean> onEnd)
     {
         try
@@ -178,14 +179,17 @@ final class TreeLine implements TreeFollower
         }
     }
 
-    /** Whether a client here may wait for a step. If not, the step wakes nobody: it is seen before the next answer. */
+    /**
+     * Whether a local client may be waiting for this step. Other steps wake no thread, and are processed before the
+     * next response.
+     */
     private boolean isAwaited(final Optional<Applied> step)
     {
         return isWatching || step.isEmpty() || step.get().session() != null ||
             step.get().origin() != null && step.get().origin().sender() == sender;
     }
 
-    /** Says whether there are watches, which any step may concern. */
+    /** Sets whether there are any watches. If so, every step wakes the connection thread. */
     void watch(final boolean isWatchingNow)
     {
         if (isWatching == isWatchingNow)
@@ -195,7 +199,7 @@ final class TreeLine implements TreeFollower
         isWatching = isWatchingNow;
         if (isWatchingNow)
         {
-            // Steps that have come just before may have woken nobody.
+            // Steps that were queued just before may not have woken the thread.
             execute(this::work);
         }
     }
@@ -219,7 +223,9 @@ final class TreeLine implements TreeFollower
         listener.onRest();
     }
 
-    /** Sees all steps that are there. To be called before a client is answered: it may know them from elsewhere. */
+    /**
+     * Processes all queued steps. Call this before responding to a client, which may know of them from another server.
+     */
     void catchUp()
     {
         for (Optional<Applied> next = steps.poll(); next != null; next = steps.poll())
@@ -249,7 +255,7 @@ final class TreeLine implements TreeFollower
         }
     }
 
-    /** The steps of some commands may never be seen here. */
+    /** Fails all waiters, because their steps may have been missed. */
     private void replace()
     {
         listener.onReplaced();

@@ -11,13 +11,13 @@ import java.util.function.BiConsumer;
 
 import io.synod.tree.Acl;
 
-/** Who watches which paths, and how: in more than one way, perhaps. */
+/** The watchers of each path. A watcher may watch one path in several modes, which are bits of a mask. */
 final class WatchTable
 {
-    /** Ends with its first event. */
+    /** The watch ends with its first event. */
     static final int ONCE = 1;
     static final int PERSISTENT = 2;
-    /** As persistent, for all that is below too. */
+    /** A persistent watch that also covers all descendants. */
     static final int RECURSIVE = 4;
 
     private final Map<String, Map<Watcher, Integer>> byPath = new HashMap<>();
@@ -83,7 +83,7 @@ final class WatchTable
         }
     }
 
-    /** Tells the watchers of a path that are not in {@code told} yet, and adds them to it. */
+    /** Notifies the watchers of a path that are not in {@code told} yet, and adds them to it. */
     void tell(final int type, final String path, final long zxid, final List<Acl> acl, final Set<Watcher> told)
     {
         final Set<Watcher> next = new HashSet<>(byPath.getOrDefault(path, Map.of()).keySet());

@@ -5,12 +5,12 @@ import java.util.List;
 
 import io.synod.tree.Acl;
 
-/** Is told when a node changes that it watches. */
+/** Receives the events of the nodes that it watches. */
 interface Watcher
 {
-    /** Something has changed. The type is the event's number in the protocol; the ACL says who may know of it. */
+    /** Reports a change. The type is the protocol's event code, and the ACL decides who may see the event. */
     void onEvent(int type, String path, long zxid, List<Acl> acl);
 
-    /** Whose it is. */
+    /** The id of the watcher's session. */
     long session();
 }

@@ -10,7 +10,7 @@ import io.synod.tree.NodeChange;
 import io.synod.tree.TreeView;
 import io.synod.tree.Znode;
 
-/** All watches of a gateway: those of nodes and their data, and those of lists of children. */
+/** All watches of a gateway: data watches, which include existence, and child watches. */
 final class Watches
 {
     static final int CREATED = 1;
@@ -18,7 +18,7 @@ final class Watches
     static final int DATA_CHANGED = 3;
     static final int CHILDREN_CHANGED = 4;
 
-    /** What a client may ask about, and end. */
+    /** The watch types that a client can check or remove. */
     private static final int OF_CHILDREN = 1;
     private static final int OF_DATA = 2;
     private static final int ANY = 3;
@@ -45,7 +45,7 @@ final class Watches
         children.add(path, watcher, WatchTable.PERSISTENT);
     }
 
-    /** Those are not told that children are others: they are told of the children. */
+    /** A recursive watch gets the events of the descendants themselves, and no child events. */
     void watchAlwaysBelow(final String path, final Watcher watcher)
     {
         data.add(path, watcher, WatchTable.RECURSIVE);
@@ -75,7 +75,7 @@ final class Watches
         }
     }
 
-    /** Ends watches of a kind. */
+    /** Removes the watches of a type. */
     void remove(final String path, final int kind, final Watcher watcher)
     {
         check(path, kind, watcher);
@@ -89,7 +89,7 @@ final class Watches
         }
     }
 
-    /** Refuses a watcher that has no watch of a kind. */
+    /** Throws a {@link RequestError} if the watcher has no watch of this type. */
     void check(final String path, final int kind, final Watcher watcher)
     {
         final int ways = waysOf(kind);
@@ -119,7 +119,7 @@ final class Watches
         children.removeAll(watcher);
     }
 
-    /** Watches of a client that was away: it is told at once what it has missed. */
+    /** Restores the watches of a reconnected client, and sends it the events that it has missed. */
     void resume(final Watcher watcher, final MissedWatches missed, final TreeView view)
     {
         for (final String path : missed.data())
@@ -172,7 +172,7 @@ final class Watches
         return data.pathCount() + children.pathCount() == 0;
     }
 
-    /** Those of nodes and their data, and recursive ones. */
+    /** The data watches, including the recursive ones. */
     WatchTable ofData()
     {
         return data;

@@ -53,7 +53,7 @@ import io.synod.tree.TreeView;
  */
 public final class ZooKeeperGateway implements AutoCloseable
 {
-    /** A request has up to 1 MiB, and what the tree needs beside it. */
+    /** A request of up to 1 MiB, plus what the tree's command adds to it. */
     private static final int MAX_COMMAND_BYTES = 1600 << 10;
     private static final int HEAD_BYTES = 4 << 10;
     static final int BACKLOG = 1_024;
@@ -66,11 +66,11 @@ public final class ZooKeeperGateway implements AutoCloseable
     private final ServerFacts facts;
     private final Reports reports;
     private final Supplier<CompletableFuture<Void>> status;
-    /** Lets go of the tree, and of what was opened to send commands. */
+    /** Stops following the tree. */
     private final AutoCloseable unfollow;
     private final AutoCloseable ownLog;
     private Channel server;
-    /** Null if there is none. */
+    /** Null if there is no admin server. */
     private AdminServer admin;
 
     private ZooKeeperGateway(final GatewayConfig config, final SynodNode node, final TreeMachine tree)
@@ -216,7 +216,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         }
     }
 
-    /** Tells them who was heard, and clients who the members are. */
+    /** Keeps the sessions alive. The leader's gateway also updates the member list in {@code /zookeeper/config}. */
     private void tellMembers()
     {
         clients.touch();
@@ -226,7 +226,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         {
             clients.line().report(origin -> TreeRequest.members(origin, facts.memberList()), () ->
             {
-                // If it was lost, the next call does it.
+                // If the command is lost, the next call sends it again.
             });
         }
     }

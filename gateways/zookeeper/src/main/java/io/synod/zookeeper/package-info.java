@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Lets ZooKeeper's clients use a {@link io.synod.tree.TreeMachine}: their protocol, sessions and watches. One thread
- * has all connections. It learns each step of the member's own tree in order, and answers reads from the tree as it is
- * behind that step.
+ * Serves ZooKeeper clients from a {@link io.synod.tree.TreeMachine}: the protocol, sessions and watches. One thread
+ * handles all connections. It receives the steps of the local tree in order, and answers reads from the tree after the
+ * last step.
  *
  * <pre>
  *   ZooKeeperGateway --&gt; ConnectionHandler --frames--&gt; Connection     a client: its requests, in their order

@@ -19,8 +19,8 @@ import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
 
 /**
- * Tellers move a few coins while auditors add them up. Each teller also counts its transfers in a key, which shows
- * whether the outcomes that it was told are true.
+ * Tellers move a few coins while auditors add them up. Each teller also counts its transfers in a key, which checks the
+ * outcomes that the store reported to it.
  */
 final class BankSimulation
 {
@@ -68,7 +68,10 @@ final class BankSimulation
         return accounts.open(tx);
     }
 
-    /** The function throws if it sees a wrong total, and the store must let that out only if it is true. */
+    /**
+     * The function throws if it sees a wrong total. The store may report that exception only if the reads were
+     * consistent.
+     */
     private CompletableFuture<TransactionOutcome> audit(final LogsHost host, final PartitionedStore store)
     {
         return store.transactAsync(tx -> (host.random().nextBoolean() ? accounts.sum(tx) : accounts.sumOneByOne(tx))
@@ -136,7 +139,7 @@ final class BankSimulation
         }
     }
 
-    /** A partition that was created meanwhile has not been paused, so the cut is then given up. */
+    /** Abandons the backup if a partition was created meanwhile, because that partition was not paused. */
     private static CompletableFuture<?> backUpAndRestore(final LogsHost host)
     {
         final Map<String, Long> cut = new TreeMap<>();

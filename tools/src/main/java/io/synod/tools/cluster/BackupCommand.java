@@ -58,7 +58,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String STANDARD_OUTPUT = "-";
 
-    /** Some programs that send a backup elsewhere try for minutes before they read on. */
+    /** Some programs that upload a backup retry for minutes before they continue reading. */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long MIN_RATE = 1L << 16;
@@ -158,7 +158,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         final BackupFolder folder = kept == null ? null : new BackupFolder(file, config.clusterName(), kept);
         final Path target = folder == null ? file : folder.fileOf(Instant.now());
         refuseMistakes();
-        // If the backup is a directory, the writer of the single file stays empty, and its lock keeps others away.
+        // If the backup is a directory, the single-file writer stays empty, and only its lock is used.
         try (StopSignal stop = new StopSignal();
             BackupOutput pipe = isPiped() ?
                 new PipedBackup(new FileOutputStream(FileDescriptor.out), StandardOutput::sync, PATIENCE_NS) : null;

@@ -32,7 +32,7 @@ import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.snapshot.LeftOut;
 import io.synod.zookeeper.snapshot.ZooKeeperData;
 
-/** Takes over the nodes of a ZooKeeper. */
+/** The command {@code synod zookeeper import}. */
 @Command(
     name = "import",
     description = {
@@ -54,7 +54,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
 {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final int MAX_NAMES = 3;
-    /** In which clients can prove here who they are. */
+    /** The authentication schemes that the gateway supports. */
     private static final Set<String> SCHEMES = Set.of("world", "digest", "ip", "x509");
 
     @Parameters(
@@ -109,7 +109,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    /** Says how it has ended before the client is closed, because a process that is stopped may not live so long. */
+    /** Reports the outcome before the client is closed, because a process that is being stopped may exit first. */
     private int run(final ImportRun run, final ZooKeeperData data) throws InterruptedException
     {
         try

@@ -24,8 +24,8 @@ import io.synod.tree.TreeRequest.Position;
 import io.synod.zookeeper.snapshot.ZooKeeperData;
 
 /**
- * Sends the nodes of a ZooKeeper to the members, in parts, of which several are under way. The members do them in their
- * order, and know how far they are. So it can be broken off at any time, and goes on there when it is started again.
+ * Sends a ZooKeeper's nodes to the members in parts, with several parts in flight. The members apply them in order and
+ * record the progress, so an import can be interrupted at any time and resumed.
  */
 final class ImportRun
 {
@@ -35,7 +35,7 @@ final class ImportRun
     private static final long NEWS_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long PATIENCE_SECONDS = 30;
 
-    /** Ends an import that is half done. */
+    /** The import has stopped before it was complete. */
     static final class BrokenOff extends Exception
     {
         private BrokenOff(final String message, final Throwable cause)
@@ -44,7 +44,7 @@ final class ImportRun
         }
     }
 
-    /** A part that is under way. */
+    /** A part in flight. */
     private record Sent(int from, CompletableFuture<byte[]> answer)
     {
     }
@@ -59,7 +59,7 @@ final class ImportRun
     private long toldNs = System.nanoTime();
     private int done;
 
-    /** Prepares to send to the members' tree. {@code news} gets a line now and then. */
+    /** Prepares an import. {@code news} receives occasional progress messages. */
     ImportRun(
         final OrderedLog tree,
         final ZooKeeperData data,
@@ -77,8 +77,8 @@ final class ImportRun
     /**
      * Sends all nodes that the members do not have yet.
      *
-     * @throws ConfigException if they have others.
-     * @throws BrokenOff       if some are not there; it says what to do.
+     * @throws ConfigException if the members have other nodes.
+     * @throws BrokenOff if the import is incomplete; the message says what to do.
      */
     void run() throws BrokenOff, InterruptedException
     {
@@ -125,7 +125,9 @@ final class ImportRun
         answerTo(new Sent(longest, tree.submit(Arrays.copyOf(TreeRequest.hello(NO_ORIGIN), longestBytes))));
     }
 
-    /** The first node alone shows what the members have. */
+    /**
+     * Sends only the first node, whose response shows how far the members are. Returns the number of imported nodes.
+     */
     private int begin() throws BrokenOff, InterruptedException
     {
         send(0, 1);
@@ -142,7 +144,7 @@ final class ImportRun
         return done;
     }
 
-    /** A node that is longer than a part is one alone. */
+    /** A node that is larger than a part gets a part of its own. */
     private int endOfPart(final int from)
     {
         int end = from + 1;

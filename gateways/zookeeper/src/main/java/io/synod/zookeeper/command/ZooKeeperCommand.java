@@ -71,8 +71,8 @@ public final class ZooKeeperCommand extends GatewayCommand
     }
 
     /**
-     * Ends the process with the exit code of the command. The arguments are options, with or without the name of the
-     * command before them; or {@code node} and the options of that command, which may have {@code --zookeeper} here.
+     * Runs the command, and exits with its code. The arguments are its options, optionally after its name; or
+     * {@code node} and that command's options, which here may include {@code --zookeeper}.
      */
     public static void main(final String[] args)
     {

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 
 import io.synod.tree.MalformedRecordException;
 
-/** The directories in which a ZooKeeper has its snapshots and its transaction logs. */
+/** The directories with a ZooKeeper's snapshots and transaction logs. */
 final class DataDirectory
 {
     private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
     private static final int EPOCH_BITS = 32;
 
-    /** A file whose name says the last transaction before a snapshot, or the first one of a log. */
+    /** A file with the zxid in its name: the last transaction before a snapshot, or the first one of a log. */
     private record DataFile(Path path, long zxid)
     {
     }
@@ -30,8 +30,8 @@ final class DataDirectory
     private final Consumer<String> notes;
 
     /**
-     * Takes the server's {@code dataDir} and {@code dataLogDir}, or the directory {@code version-2} in each. Problems
-     * that do no harm go to {@code notes}.
+     * Takes the server's {@code dataDir} and {@code dataLogDir}, or the directory {@code version-2} in each. Harmless
+     * problems are reported to {@code notes}.
      */
     DataDirectory(final Path directory, final Path logDirectory, final Consumer<String> notes)
     {
@@ -64,7 +64,7 @@ final class DataDirectory
         }
     }
 
-    /** The tree as it was at the end. */
+    /** Returns the tree after the last transaction. */
     SourceTree read() throws IOException
     {
         final Writers writers = Writers.of(directory, logDirectory);
@@ -92,7 +92,7 @@ final class DataDirectory
             }
             catch (final IOException ex)
             {
-                // A server that was killed leaves one that is not whole, and begins with the one before.
+                // A killed server may leave an incomplete snapshot. It too would fall back to the previous one.
                 notes.accept(snapshot.path + " is not used: " + ex.getMessage());
                 if (reason == null)
                 {
@@ -107,7 +107,7 @@ final class DataDirectory
         throw new IOException("no snapshot in " + directory + " can be read: use another server's data", reason);
     }
 
-    /** Does all transactions behind the snapshot. */
+    /** Applies all transactions after the snapshot. */
     private void replay(final SourceTree tree, final long lastZxid) throws IOException
     {
         final List<DataFile> logs = list(logDirectory, "log");
@@ -123,7 +123,7 @@ final class DataDirectory
                 replay(logs.get(i).path, tree);
             }
         }
-        // An epoch begins with zero, which is no transaction.
+        // Counter 0 marks the start of an epoch, and is not a transaction.
         if (tree.zxid() < lastZxid && (int)lastZxid != 0)
         {
             throw missing(tree.zxid(), lastZxid + 1);
@@ -153,7 +153,7 @@ final class DataDirectory
         }
     }
 
-    /** A new leader begins a new epoch, which has the upper half of the number, and counts from one. */
+    /** The upper 32 bits of a zxid are the leader's epoch. In each new epoch, the lower bits count from 1. */
     private static boolean follows(final long zxid, final long last)
     {
         return zxid == last + 1 || zxid >>> EPOCH_BITS > last >>> EPOCH_BITS && (int)zxid == 1;

@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.util.zip.Adler32;
 
 /**
- * Transactions of a ZooKeeper, in their order:
+ * Reads a ZooKeeper transaction log, which has this layout:
+ *
  * <pre>
  *   "ZKLG", format, database
  *   for each transaction its checksum, its length, its bytes, "B"
- *   zeros, because servers make their files longer ahead
+ *   zeros, because servers preallocate their files
  * </pre>
  */
 final class LogFile implements AutoCloseable
@@ -35,7 +36,7 @@ final class LogFile implements AutoCloseable
         this.in = in;
     }
 
-    /** Opens a log. A server that died when it had just made one has left it without a whole head. */
+    /** Opens a log. Its header may be incomplete if the server crashed right after creating it. */
     static LogFile open(final Path path) throws IOException
     {
         final InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER_LENGTH);
@@ -54,10 +55,10 @@ final class LogFile implements AutoCloseable
     }
 
     /**
-     * The next transaction; null at the end. One that the server was writing when it died counts as the end too: no
-     * client was told of it.
+     * Returns the next transaction, or null at the end. A transaction that the server was writing when it crashed
+     * counts as the end, because it was never acknowledged.
      *
-     * @throws IOException if it is damaged.
+     * @throws IOException if the log is damaged.
      */
     Transaction next() throws IOException
     {

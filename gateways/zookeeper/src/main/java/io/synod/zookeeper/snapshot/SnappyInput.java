@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
-/** Unpacks what Java programs pack with Snappy: a head of 16 bytes, and blocks behind their lengths. */
+/** Decompresses the stream format of snappy-java: a 16-byte header, then length-prefixed blocks. */
 final class SnappyInput extends InputStream
 {
     private static final String MAGIC = "\u0082SNAPPY\0";
@@ -19,7 +19,7 @@ final class SnappyInput extends InputStream
     private static final int LITERAL = 0;
     private static final int NEAR = 1;
     private static final int FAR = 2;
-    /** Of a literal: from here on, the length stands in so many more bytes. */
+    /** From this size on, a literal's tag gives the number of following bytes that hold its length. */
     private static final int LONG_LITERAL = 60;
 
     private final DataInputStream in;
@@ -78,7 +78,7 @@ final class SnappyInput extends InputStream
         }
     }
 
-    /** Each piece is a literal, or a copy of what stands some bytes before, which may reach into itself. */
+    /** Each element is a literal, or a copy of earlier output, which may overlap its own destination. */
     private static byte[] unpack(final ByteBuffer packed) throws IOException
     {
         final long length = number(packed);
@@ -115,7 +115,7 @@ final class SnappyInput extends InputStream
         return bytes;
     }
 
-    /** Seven bits in each byte, the lowest first. */
+    /** Reads a varint: seven bits per byte, the lowest first. */
     private static long number(final ByteBuffer in)
     {
         long number = 0;

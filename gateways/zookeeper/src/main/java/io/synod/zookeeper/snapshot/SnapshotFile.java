@@ -23,12 +23,13 @@ import io.synod.tree.Identity;
 import io.synod.zookeeper.snapshot.SourceTree.Node;
 
 /**
- * A snapshot of a ZooKeeper, with big-endian numbers, and the length before texts and bytes:
+ * Reads a ZooKeeper snapshot. Numbers are big-endian, and strings and byte arrays have a length prefix:
+ *
  * <pre>
  *   "ZKSN", format, database
- *   number of sessions, and for each its number and timeout
- *   number of access lists, and for each its number, and its entries with their permissions, scheme and identity
- *   nodes, each behind its parent: path, data, number of the access list, figures; "/" is the end
+ *   number of sessions, and for each its id and timeout
+ *   number of ACLs, and for each its id, and its entries with their permissions, scheme and identity
+ *   nodes, each after its parent: path, data, ACL id, stat; "/" is the end
  *   checksum of all before, "/"
  *   since 3.6: zxid, version and digest of the tree; checksum of all before, "/"
  *   since 3.9: the last transaction that may be in the nodes; checksum of all before, "/"
@@ -39,10 +40,10 @@ final class SnapshotFile implements AutoCloseable
     private static final int MAGIC = 0x5a4b534e;
     private static final int FORMAT = 2;
     private static final int BUFFER_LENGTH = 1 << 16;
-    /** Stands for the list that lets everybody do everything. */
+    /** The id of the ACL that allows everything to everyone. */
     private static final long OPEN = -1;
     private static final String END = "/";
-    /** With its checksum, as the next one. */
+    /** This length and the next include the checksum. */
     private static final int DIGEST_LENGTH = 33;
     private static final int LAST_ZXID_LENGTH = 21;
 
@@ -57,10 +58,10 @@ final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Reads the nodes as they were while the snapshot was written. Returns the last transaction that may be in it, or 0
-     * if the file does not say.
+     * Reads the nodes, which may have changed while the snapshot was written. Returns the last transaction that it may
+     * include, or 0 if the file does not record that.
      *
-     * @throws IOException if the file is damaged, or no snapshot.
+     * @throws IOException if the file is damaged, or is not a snapshot.
      */
     static long read(final Path path, final SourceTree tree) throws IOException
     {
@@ -177,7 +178,7 @@ final class SnapshotFile implements AutoCloseable
         final Node node = new Node();
         node.data = readBytes();
         final long list = in.readLong();
-        // A list may be younger than those at the beginning: then a transaction that follows has it.
+        // The ACL may be newer than the snapshot's ACL table. A later transaction then supplies it.
         node.acl = list == OPEN ? Acl.OPEN : lists.get(list);
         node.czxid = in.readLong();
         node.mzxid = in.readLong();

@@ -17,23 +17,23 @@ import io.synod.tree.Stat;
 import io.synod.tree.TreeRequest.ForeignNode;
 
 /**
- * The tree of a ZooKeeper. A snapshot was written while nodes were changing, so it may have what later transactions did
- * already. Each transaction is done again all the same, and leaves a node exactly as it was then. At the last one all
- * are right.
+ * A ZooKeeper's tree, rebuilt from its files. Snapshots are fuzzy: they may include the effects of later transactions.
+ * Those transactions are replayed anyway, and each sets its node to the state of that time, so all nodes are correct
+ * after the last one.
  */
 final class SourceTree
 {
     private static final String QUOTA = "/zookeeper/quota";
     private static final String QUOTA_LIMITS = "zookeeper_limits";
 
-    /** A node with what a ZooKeeper keeps of it on its disk. */
+    /** A node, with the fields that ZooKeeper stores on disk. */
     static final class Node
     {
         private Node parent;
         private String name;
         private Map<String, Node> children = Map.of();
         byte[] data;
-        /** Null if the snapshot does not know the list yet. */
+        /** Null if the ACL is not in the snapshot's table. */
         List<Acl> acl;
         long czxid;
         long mzxid;
@@ -42,7 +42,7 @@ final class SourceTree
         long mtime;
         int version;
         int aversion;
-        /** How many children were ever created: the number of the next one that has one in its name. */
+        /** How many children were ever created, which is the suffix of the next sequential child. */
         int creations;
         long owner;
     }
@@ -62,7 +62,7 @@ final class SourceTree
         zxid = newZxid;
     }
 
-    /** Null if there is none. */
+    /** Returns null if there is no such node. */
     Node find(final String path)
     {
         Node node = root;
@@ -83,8 +83,8 @@ final class SourceTree
     }
 
     /**
-     * Puts a node into its place, with nothing below it: anything that is already there stems from a later time. The
-     * root has the empty path. Returns the parent; if there is none, does nothing and returns null.
+     * Inserts a node without children, replacing any node at that path, which must come from a later transaction. The
+     * root has the empty path. Returns the parent, or null without inserting if the parent is missing.
      */
     Node put(final String path, final Node node)
     {
@@ -112,7 +112,7 @@ final class SourceTree
         return parent;
     }
 
-    /** The sign of a session's number says nothing here: the servers 128 and above give negative ones. */
+    /** The sign does not identify a session: servers with ids from 128 create negative session ids. */
     private static boolean isOfSession(final long owner)
     {
         return owner != NodeOwner.NOBODY && owner != NodeOwner.CONTAINER && !NodeOwner.isTtl(owner);
@@ -160,7 +160,7 @@ final class SourceTree
         }
     }
 
-    /** Ends all sessions with their nodes, in one more transaction, and takes out what belongs to the servers. */
+    /** Deletes all ephemeral nodes in one more transaction, and removes ZooKeeper's quota and config nodes. */
     LeftOut leaveOut()
     {
         zxid++;
@@ -209,7 +209,7 @@ final class SourceTree
         node.children.forEach((name, child) -> findQuotas(child, path + "/" + name, quotas));
     }
 
-    /** Each node behind its parent, always in the same order. */
+    /** Visits parents before their children, always in the same order. */
     void forEach(final Consumer<ForeignNode> visitor)
     {
         visit(root, "", visitor);

@@ -8,7 +8,7 @@ import io.synod.tree.NodeOwner;
 import io.synod.tree.RecordReader;
 import io.synod.zookeeper.snapshot.SourceTree.Node;
 
-/** A change of a ZooKeeper's tree, as its log has it: not what a client wanted, but what has become of it. */
+/** One transaction of a ZooKeeper log. It records the result of a request, not the request. */
 final class Transaction
 {
     private static final int CREATE = 1;
@@ -26,8 +26,8 @@ final class Transaction
     private static final int CLOSE_SESSION = -11;
     private static final int ERROR = -1;
 
-    /** One of several changes that are done together. */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    /** One operation of a {@code multi}. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Part(int type, byte[] body)
     {
     }
@@ -102,7 +102,7 @@ final class Transaction
         node.ctime = timeMs;
         node.mtime = timeMs;
         final Node parent = tree.put(path, node);
-        // The snapshot may have the parent as it was later.
+        // The snapshot may already have a later state of the parent.
         if (parent != null && creations > parent.creations)
         {
             parent.creations = creations;

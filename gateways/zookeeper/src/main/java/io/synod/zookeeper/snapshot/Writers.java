@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Notices a server that still uses the files: what it takes in from then on would stay behind. */
+/** Detects a server that is still using the files, whose later writes the import would miss. */
 final class Writers
 {
     private static final String ADVICE = ". Stop ZooKeeper first, or do a trial import from a copy of the files";
@@ -26,9 +26,9 @@ final class Writers
     }
 
     /**
-     * Looks who uses the files of some directories.
+     * Checks the processes of this machine, and records the state of the files.
      *
-     * @throws IOException if a process on this machine does.
+     * @throws IOException if a process has a file in these directories open.
      */
     static Writers of(final Path... directories) throws IOException
     {
@@ -44,7 +44,10 @@ final class Writers
         return new Writers(List.of(directories));
     }
 
-    /** The link of a process to a file that it has open there; null if there is none, or the system does not tell. */
+    /**
+     * Returns the {@code /proc} link of an open file in this directory; null if there is none, or {@code /proc} does
+     * not show it.
+     */
     private static Path openFile(final Path directory)
     {
         for (final Path process : list(PROCESSES))
@@ -84,12 +87,12 @@ final class Writers
         }
         catch (final IOException ex)
         {
-            // There is no such thing, or it belongs to another user.
+            // The directory does not exist, or belongs to another user.
             return List.of();
         }
     }
 
-    /** Sizes and times of all files. */
+    /** Returns the size and modification time of each file. */
     private Map<Path, String> look() throws IOException
     {
         final Map<Path, String> found = new TreeMap<>();
@@ -104,7 +107,7 @@ final class Writers
         return found;
     }
 
-    /** Checks again, for servers on other machines. */
+    /** Checks that no file has changed, which detects servers on other machines. */
     void checkNoneCame() throws IOException
     {
         if (!look().equals(before))

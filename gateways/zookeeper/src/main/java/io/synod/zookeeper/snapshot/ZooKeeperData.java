@@ -12,20 +12,21 @@ import java.util.zip.CRC32C;
 import io.synod.tree.TreeRequest.ForeignNode;
 
 /**
- * What a ZooKeeper that has stopped leaves to its successor: all that does not end with its sessions.
+ * The data of a stopped ZooKeeper, without its sessions and their ephemeral nodes.
  *
- * @param lastZxid of the last transaction that it did.
- * @param endZxid  greater than any that its clients know, and not less than that of any node.
- * @param nodes    each behind its parent, always in the same order.
+ * @param lastZxid the zxid of its last transaction.
+ * @param endZxid  greater than any zxid that its clients have seen, and at least that of every node.
+ * @param nodes    parents before their children, always in the same order.
  */
 public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes, LeftOut leftOut)
 {
     /**
-     * Reads the newest snapshot, and all transactions behind it. The directories are the server's {@code dataDir} and
-     * its {@code dataLogDir}, which is the same unless {@code zoo.cfg} has one. Problems that do no harm go to
+     * Reads the newest snapshot, and all transactions after it. The directories are the server's {@code dataDir} and
+     * {@code dataLogDir}, which are the same unless {@code zoo.cfg} sets the latter. Harmless problems are reported to
      * {@code notes}.
      *
-     * @throws IOException if something is missing or damaged, or a server uses the files; it says what to do.
+     * @throws IOException if something is missing or damaged, or a server is using the files; the message says what to
+     *     do.
      */
     public static ZooKeeperData read(final Path directory, final Path logDirectory, final Consumer<String> notes)
         throws IOException
@@ -46,7 +47,7 @@ public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes
         return new ZooKeeperData(lastZxid, tree.zxid(), nodes, leftOut);
     }
 
-    /** Tells this data from all other. */
+    /** Identifies this data, so that an import is resumed only with the same data. */
     public String name()
     {
         final CRC32C checksum = new CRC32C();

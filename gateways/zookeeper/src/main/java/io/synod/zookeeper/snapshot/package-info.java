@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Reads the files of a ZooKeeper that has stopped: a snapshot, and the transactions behind it.
+ * Reads the files of a stopped ZooKeeper: a snapshot, and the transactions after it.
  *
  * <pre>
  *   DataDirectory --&gt; SnapshotFile --&gt; SourceTree     the nodes, while some of them were changing
