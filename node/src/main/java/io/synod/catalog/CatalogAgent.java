@@ -240,6 +240,10 @@ public final class CatalogAgent
 
     private void reportSite(final Catalog catalog, final List<Update> updates)
     {
+        if (catalog.isUpgraded())
+        {
+            replicas.onUpgraded();
+        }
         final Site site = replicas.site();
         if (site != null && catalog.isUpgraded() && !site.equals(catalog.zones().siteOf(nodeId)))
         {

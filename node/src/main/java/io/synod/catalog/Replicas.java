@@ -48,6 +48,11 @@ public interface Replicas
         return null;
     }
 
+    /** The catalog knows that all nodes run release 0.2.0 or later. May be called repeatedly. */
+    default void onUpgraded()
+    {
+    }
+
     /** Gives a replica the entry's options, durably. Cheap if it has them. The caller repeats this every second. */
     default void alter(final CatalogEntry entry)
     {

@@ -65,6 +65,8 @@ public final class ClientCore extends MemberCore
     private boolean isSessionWanted;
     /** Null unless the sessions are a producer's. */
     private ProducerCore producer;
+    /** The leader has closed a producer's session unasked, which it does only for a group that fits no entry. */
+    private boolean wasGroupRejected;
     private long resultThrough;
     private long knownChanges;
     /** What the handler gets: ends where the answer does, and is empty after the call. */
@@ -317,13 +319,18 @@ public final class ClientCore extends MemberCore
         {
             return sessionRequest.close(links.outbox(members.leader()), sessionId(), nowNs);
         }
+        refuseUnsent(reason);
+        return 1;
+    }
+
+    private void refuseUnsent(final long reason)
+    {
         refuse(window.groupSize(window.firstRequestId()), reason);
         if (producer != null)
         {
             // The numbers of its later commands no longer follow the last one.
             refuse(window.size(), ProducerCore.OUT_OF_ORDER);
         }
-        return 1;
     }
 
     private void refuse(final int count, final long reason)
@@ -466,6 +473,10 @@ public final class ClientCore extends MemberCore
             refuse(window.size(), ProducerCore.FAILED);
         }
         sender.begin(result, nowNs);
+        if (wasGroupRejected && !window.isEmpty() && window.groupSize(window.firstRequestId()) > 1)
+        {
+            refuseUnsent(Appender.TOO_LONG);
+        }
     }
 
     /** Completes the requests that the producer's previous session has stored, but not acknowledged. */
@@ -481,10 +492,9 @@ public final class ClientCore extends MemberCore
                 refuse(window.size(), ProducerCore.OUT_OF_ORDER);
                 return;
             }
-            final long sequence = producer.sequenceOf(number, size);
             for (int i = 0; i < size; i++)
             {
-                done(window.firstRequestId(), sequence == 0 ? 0 : sequence + i, Acknowledged.WRITTEN);
+                done(window.firstRequestId(), producer.sequenceOf(number + i), Acknowledged.WRITTEN);
             }
             number += size;
         }
@@ -563,6 +573,7 @@ public final class ClientCore extends MemberCore
         {
             return;
         }
+        wasGroupRejected = reason == SessionEnd.CLOSED && !window.isEmpty() && refusalOf(window.firstRequestId()) == 0;
         sender.end();
         sessionRequest.renew();
         // Members forget the answers of a session when it ends.

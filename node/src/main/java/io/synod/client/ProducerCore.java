@@ -91,12 +91,10 @@ public final class ProducerCore
         return recent != null;
     }
 
-    /** The sequence of the first of some stored commands with consecutive sequences; 0 if it is forgotten. */
-    public long sequenceOf(final long firstNumber, final int count)
+    /** The sequence of a stored command; 0 if it is forgotten. */
+    public long sequenceOf(final long number)
     {
-        // The log may remember only the end of a long atomic append.
-        final long last = recent.sequenceOf(firstNumber + count - 1);
-        return last == RecentSequences.UNKNOWN ? last : last - count + 1;
+        return recent.sequenceOf(number);
     }
 
     ProducerClaim claim()
@@ -171,6 +169,12 @@ public final class ProducerCore
         {
             fail(Reason.CLUSTER_REPLACED, "was opened in a cluster that has been replaced, perhaps by a restore from " +
                 "a backup: open the name again, and resend the commands after lastNumber()");
+        }
+        else if (code == Proposal.STALE_EPOCH && currentEpoch < epoch)
+        {
+            fail(Reason.PRODUCER_FENCED, "with epoch " + epoch + " is fenced, because the name now has the lower " +
+                "epoch " + currentEpoch + ": the log was restored, or the name has expired and was reused. If no " +
+                "other producer uses the name, open it again, and resend the commands after lastNumber()");
         }
         else if (code == Proposal.STALE_EPOCH)
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.synod.hosting.DivergenceReports;
@@ -16,6 +17,7 @@ import io.synod.member.NodeStreams;
  * @param divergences makes the exception for members whose states differ.
  * @param reports     takes errors that do not stop the node.
  * @param nodeFaults  takes errors that stop the node.
+ * @param isUpgraded  as in {@link io.synod.member.MemberWiring}.
  */
 public record HostContext(
     MemberConfig node,
@@ -23,6 +25,7 @@ public record HostContext(
     HeapBudget heap,
     DivergenceReports divergences,
     Consumer<Throwable> reports,
-    Consumer<Throwable> nodeFaults)
+    Consumer<Throwable> nodeFaults,
+    AtomicBoolean isUpgraded)
 {
 }

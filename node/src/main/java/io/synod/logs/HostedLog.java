@@ -104,7 +104,7 @@ public final class HostedLog
         journal.syncer().onNeeded(syncer::wake);
         member = new Member(config, journal, metrics,
             new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots, this::report,
-            plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name())));
+            plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.isUpgraded()));
         final ApplierMailbox mailbox =
             machine == null ? null : ApplierMailbox.small(this::report, replica, applier);
         if (machine != null && machine.limit() != null)

@@ -3,6 +3,7 @@ package io.synod.member;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -332,6 +333,12 @@ public final class Member implements AutoCloseable
     public MemberMetrics metrics()
     {
         return metrics;
+    }
+
+    /** As in {@link MemberWiring}. */
+    public AtomicBoolean isUpgraded()
+    {
+        return wiring.isUpgraded();
     }
 
     /** Number of times that the journal was opened, this time included: at least 1. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
@@ -64,6 +65,7 @@ final class ReplicaState
     private final Sleeper feeder;
     private final LogKeeper keeper;
     private final AtomicLong released;
+    private final AtomicBoolean isUpgraded;
     private final LogReport logReport;
     private final SnapshotAdapter snapshotAdapter;
     private final AeronResponseLinks links;
@@ -88,6 +90,7 @@ final class ReplicaState
         journal = member.journal;
         metrics = member.metrics;
         waiters = member.waiters;
+        isUpgraded = member.isUpgraded();
         this.mailbox = mailbox;
         limit = mailbox == null ? HostedLimit.none() : mailbox.limit();
         links = member.links;
@@ -393,7 +396,8 @@ final class ReplicaState
         @Override
         public int clusterVersion()
         {
-            return ReplicaState.this.clusterVersion();
+            final int version = ReplicaState.this.clusterVersion();
+            return version == 0 && isUpgraded.get() ? PRODUCERS_SINCE_VERSION : version;
         }
 
         @Override

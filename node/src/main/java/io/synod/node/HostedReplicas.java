@@ -59,6 +59,12 @@ final class HostedReplicas implements Replicas
     }
 
     @Override
+    public void onUpgraded()
+    {
+        host.context().isUpgraded().set(true);
+    }
+
+    @Override
     public Site site()
     {
         final int priority = host.nodes().control().priority(site.priority());

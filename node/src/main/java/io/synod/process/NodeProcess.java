@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 
@@ -162,7 +163,7 @@ public final class NodeProcess implements AutoCloseable
             mailbox.limit().share(heap);
         }
         return new LogHost(new HostContext(config.member(), streams, heap, config.divergences(), errorLog::record,
-            faults::onError), member.metrics(), replica);
+            faults::onError, member.isUpgraded()), member.metrics(), replica);
     }
 
     private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle, final NanoClock clock)
@@ -286,7 +287,7 @@ public final class NodeProcess implements AutoCloseable
             member = new Member(memberConfig, journal,
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
                 new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
-                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT));
+                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT, new AtomicBoolean()));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine);
             process.startThreads();
             isStarted = true;

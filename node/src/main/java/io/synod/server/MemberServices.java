@@ -15,6 +15,9 @@ import io.synod.transport.client.SnapshotOutcome;
 @FunctionalInterface
 public interface MemberServices
 {
+    /** The first version of the protocol between members that has producers. */
+    int PRODUCERS_SINCE_VERSION = 4;
+
     /** Fills in the fields that it knows. */
     void fill(MemberStatus status);
 
@@ -29,7 +32,7 @@ public interface MemberServices
         return false;
     }
 
-    /** The lowest protocol version among the members; 0 until all have been heard from. */
+    /** The lowest protocol version among the members; 0 while the version of one is unknown. */
     default int clusterVersion()
     {
         return Integer.MAX_VALUE;

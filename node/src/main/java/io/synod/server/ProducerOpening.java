@@ -15,9 +15,6 @@ import io.synod.session.ProducerTable;
  */
 final class ProducerOpening
 {
-    /** The first version of the protocol between members that has producers. */
-    private static final int SINCE_VERSION = 4;
-
     /** How long a request waits for a member that the leader has not heard from yet. */
     private static final long PATIENCE_NS = 5_000_000_000L;
 
@@ -46,7 +43,8 @@ final class ProducerOpening
     {
         // Once the log has a producer, every member was upgraded, including those that are down now.
         final int version = services.clusterVersion();
-        if (replica.role() == Role.LEADER && version < SINCE_VERSION && replica.sessions().producers().size() == 0)
+        if (replica.role() == Role.LEADER && version < MemberServices.PRODUCERS_SINCE_VERSION &&
+            replica.sessions().producers().size() == 0)
         {
             return version == 0 && nowNs - arrivedNs < PATIENCE_NS ? Proposal.WINDOW_FULL : Proposal.OLDER_MEMBER;
         }

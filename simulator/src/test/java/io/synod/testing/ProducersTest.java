@@ -157,6 +157,7 @@ final class ProducersTest
     @Test
     void numbersSurviveSnapshotsAndARestartOfAllMembers() throws Exception
     {
+        client.logs().create("unused", LogOptions.defaults()).get();
         final ProducerOptions options = ProducerOptions.defaults().withStartAfter(100);
         try (LogProducer producer = client.openProducer("durable", options).get())
         {
@@ -166,7 +167,10 @@ final class ProducersTest
                 client.admin().takeSnapshot(memberId, Duration.ofMinutes(1));
             }
             IntStream.range(0, 3).forEach(cluster::stop);
-            IntStream.range(0, 3).forEach(cluster::restart);
+            IntStream.range(0, 2).forEach(cluster::restart);
+            // A log's first producer does not need the member that is still down.
+            client.log("unused").openProducer("first").get().close();
+            cluster.restart(2);
             producer.append(104, bytes(104)).get();
             try (LogProducer next = client.openProducer("durable").get())
             {

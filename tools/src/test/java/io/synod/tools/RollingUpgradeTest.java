@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -18,10 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.LogProducer;
 import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -103,9 +108,12 @@ final class RollingUpgradeTest
             {
                 assertTrue(assertThrows(IllegalStateException.class, this::subscribe).getMessage()
                     .contains("older release without named subscriptions"));
+                assertEquals(Reason.UNSUPPORTED, SynodException.failureOf(
+                    assertThrows(ExecutionException.class, this::produce)).orElseThrow().reason());
             }
         }
         subscribe();
+        assertDoesNotThrow(this::produce);
         assertEquals(0, processes.awaitExit(oldClient, "oldClient"), () -> processes.log("oldClient"));
         assertEquals(0, processes.awaitExit(newClient, "newClient"), () -> processes.log("newClient"));
         assertHasAll();
@@ -148,6 +156,15 @@ final class RollingUpgradeTest
         {
             Processes.await("commands for billing", () -> billing.poll(10) > 0);
             assertTrue(billing.savePosition(Duration.ofSeconds(30)));
+        }
+    }
+
+    private void produce() throws InterruptedException, ExecutionException
+    {
+        try (SynodClient client = SynodClient.connect(ClientConfig.defaults(addresses));
+            LogProducer producer = client.openProducer("importer").get())
+        {
+            producer.append(1, new byte[]{'a'}).get();
         }
     }
 

@@ -361,7 +361,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         }
         if (requestId == ProducerCore.DUPLICATE)
         {
-            next.onAck(client.core().producer().sequenceOf(next.number(), next.count()));
+            next.onAck(client.core().producer().sequenceOf(next.number()));
             callbacks.add(next.future());
             hasSettled = true;
             return true;
@@ -395,6 +395,12 @@ final class RequestQueue implements AckHandler, AnswerHandler
 
     private RuntimeException tooLong(final Request<?> request)
     {
+        if (request.count() > 1 && request.bytes().capacity() + request.count() *
+            (long)(OrderedLog.ATOMIC_COMMAND_OVERHEAD - CommandList.HEAD_LENGTH) <= client.maxCommandLength())
+        {
+            return new TooLongException("the state machine's rejections of an atomic append of " + request.count() +
+                " commands do not fit into one entry: split it to see why they are rejected");
+        }
         if (request.count() > 1)
         {
             return new TooLongException("an atomic append of " + request.count() + " commands has " +
