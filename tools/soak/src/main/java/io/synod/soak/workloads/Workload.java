@@ -14,7 +14,7 @@ public interface Workload
     static List<Workload> all()
     {
         return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),
-            new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes());
+            new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes(), new Imports());
     }
 
     /** The least rights that the manual says its clients need. */

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+
+import io.synod.Codec;
+import io.synod.LogProducer;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.node.SynodClient;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/**
+ * Appends pairs of commands atomically to a named log, as a producer with a stable identity. After each opening it
+ * resends its last numbers with other contents, which the ledger would report as records that were never sent.
+ */
+final class Imports implements Workload
+{
+    private static final String LOG = "imports";
+    private static final Grant GRANT = new Grant(LOG, "--may append --logs " + LOG);
+    /** Precedes the id in the first command of a pair. */
+    private static final String FIRST = "first:";
+    /** Precedes the id in a command that was appended while the cluster had no producers. */
+    private static final String ALONE = "alone:";
+    private static final int PAIRS_PER_EPOCH = 20;
+    private static final int RESENT = 6;
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(GRANT);
+    }
+
+    @Override
+    public List<String> creationCommands()
+    {
+        return List.of("log create " + LOG);
+    }
+
+    @Override
+    public void start(final Application application)
+    {
+        application.run(LOG, () ->
+        {
+            final OrderedLog log = Application.await(application.client(GRANT).logs().logAsync(LOG));
+            while (true)
+            {
+                if (Application.isReleased() || !Epoch.tryRun(application, log))
+                {
+                    final String id = application.newId();
+                    Application.write(LOG, id, LOG, () -> Application.await(log.append(ALONE + id, Codec.utf8())));
+                }
+            }
+        });
+    }
+
+    /** A separate class, because the last release has no producers. */
+    private static final class Epoch
+    {
+        /** Returns false if a member is too old. */
+        static boolean tryRun(final Application application, final OrderedLog log) throws Exception
+        {
+            try (LogProducer producer = log.openProducer(LOG).get())
+            {
+                produce(application, producer);
+                return true;
+            }
+            catch (final ExecutionException ex)
+            {
+                if (SynodException.failureOf(ex).filter(failure -> failure.reason() == Reason.UNSUPPORTED).isEmpty())
+                {
+                    throw ex;
+                }
+                return false;
+            }
+        }
+
+        private static void produce(final Application application, final LogProducer producer) throws Exception
+        {
+            final long last = producer.lastNumber();
+            for (long number = Math.max(1, last - RESENT + 1); number <= last; number++)
+            {
+                Application.await(producer.append(number, ("duplicate-" + number).getBytes(UTF_8)));
+            }
+            // After a timeout the last number lags, and the next opening settles it.
+            for (int pair = 0; pair < PAIRS_PER_EPOCH && producer.lastNumber() == last + 2L * pair; pair++)
+            {
+                final String id = application.newId();
+                Application.write(LOG, id, LOG, () -> Application.await(producer.appendAll(
+                    producer.lastNumber() + 1, List.of((FIRST + id).getBytes(UTF_8), id.getBytes(UTF_8)))));
+            }
+        }
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
+    {
+        final OrderedLog log = Application.await(auditor.logs().logAsync(LOG));
+        final List<String> commands = new ArrayList<>();
+        final long end = MainLog.endOf(log);
+        try (Subscription all = log.subscribe(Start.beginning(), Codec.utf8(), each -> commands.add(each.value())))
+        {
+            Application.pollUntil(() -> all.nextSequence() >= end, () -> all.poll(1000, Duration.ofMillis(100)));
+        }
+        return Map.of(LOG, idsOf(commands.subList(0, (int)Math.min(commands.size(), end - 1))));
+    }
+
+    /** A duplicate, or half of a pair, yields an id that was never sent. */
+    private static List<String> idsOf(final List<String> commands)
+    {
+        final List<String> ids = new ArrayList<>();
+        int i = 0;
+        while (i < commands.size())
+        {
+            final String command = commands.get(i++);
+            if (i < commands.size() && command.equals(FIRST + commands.get(i)))
+            {
+                ids.add(commands.get(i++));
+            }
+            else
+            {
+                ids.add(command.startsWith(ALONE) ? command.substring(ALONE.length()) : "stray-" + command);
+            }
+        }
+        return ids;
+    }
+}
