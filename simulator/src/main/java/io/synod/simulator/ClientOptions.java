@@ -56,6 +56,13 @@ public record ClientOptions(
             1, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, spoilt, faults / 4);
     }
 
+    /** One appender and no limit on connections, to leave room for clients of other kinds. */
+    ClientOptions withSpareConnections()
+    {
+        return new ClientOptions(
+            1, pauseNs, window, subscribers, sessionTimeoutNs, 1024, maxPartLength, streamLength, spoilt, faults);
+    }
+
     ClientOptions none()
     {
         return new ClientOptions(

@@ -27,7 +27,9 @@ public enum Scenario
     /** Named logs are altered and spread over zones under faults, and then a zone fails: {@link ZonesRun}. */
     ZONES(37, 11),
     /** Nodes are restarted and replaced as soon as all are ready: {@link RestartsRun}. */
-    RESTARTS(41, 13);
+    RESTARTS(41, 13),
+    /** All faults, with producers and atomic appends: {@link ProducersRun}. */
+    PRODUCERS(11, 4);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -62,6 +64,7 @@ public enum Scenario
             case CATALOG -> CatalogRun.run(seed, lines);
             case ZONES -> ZonesRun.run(seed, lines);
             case RESTARTS -> RestartsRun.run(seed, lines);
+            case PRODUCERS -> ProducersRun.run(seed, lines);
         };
     }
 

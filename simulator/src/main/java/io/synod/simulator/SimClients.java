@@ -25,6 +25,7 @@ final class SimClients
     private final SimOwners owners;
     private final SimReleases releases;
     private long connections;
+    private long instances;
     /** The bytes of all commands that appenders have offered. */
     long offeredBytes;
     /** Whether appenders mostly only keep their sessions alive. */
@@ -69,6 +70,12 @@ final class SimClients
         return new SimLinks(options, events, random, members, checker, ++connections);
     }
 
+    /** Identifies one life of a producer. */
+    long newInstance()
+    {
+        return ++instances;
+    }
+
     /** A fault strikes a client, or the link between it and a member. */
     void inject(final Fault fault)
     {
@@ -105,7 +112,8 @@ final class SimClients
         checker.restore();
         appenders.forEach(SimClient::restore);
         subscribers.forEach(SimSubscriber::restore);
-        all.stream().filter(SimSeeker.class::isInstance).forEach(SimParticipant::vanish);
+        all.stream().filter(client -> client instanceof SimSeeker || client instanceof SimProducer)
+            .forEach(SimParticipant::vanish);
     }
 
     /** Nothing new is asked for, and all links are good. */
@@ -133,7 +141,9 @@ final class SimClients
     /** Whether every request has its outcome, and every subscriber all there is. */
     boolean isSatisfied()
     {
-        return appenders.stream().allMatch(SimClient::isIdle) && subscribers.stream().allMatch(SimSubscriber::isAtEnd);
+        return appenders.stream().allMatch(SimClient::isIdle) &&
+            subscribers.stream().allMatch(SimSubscriber::isAtEnd) &&
+            all.stream().allMatch(SimParticipant::isSatisfied);
     }
 
     /** Grows while subscribers read. */

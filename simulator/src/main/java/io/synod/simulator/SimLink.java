@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.client.AppendAtomicDecoder;
 import io.synod.codecs.client.AppendBatchDecoder;
 import io.synod.codecs.client.AppendDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
@@ -108,7 +109,7 @@ final class SimLink extends SimPart
     {
         final int templateId = header.wrap(head, 0).templateId();
         final boolean isAlone = templateId == AppendDecoder.TEMPLATE_ID;
-        if (!isAlone && templateId != AppendBatchDecoder.TEMPLATE_ID)
+        if (!isAlone && templateId != AppendBatchDecoder.TEMPLATE_ID && templateId != AppendAtomicDecoder.TEMPLATE_ID)
         {
             return;
         }

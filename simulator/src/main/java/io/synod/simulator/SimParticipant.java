@@ -16,4 +16,10 @@ interface SimParticipant
 
     /** Faults are over: it wants nothing new, and has good links. */
     void finish();
+
+    /** Whether it waits for nothing more after {@link #finish}. */
+    default boolean isSatisfied()
+    {
+        return true;
+    }
 }

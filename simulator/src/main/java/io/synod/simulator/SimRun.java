@@ -82,7 +82,7 @@ public final class SimRun
         return run(options, number -> true, lines, cluster -> cluster.network.measure());
     }
 
-    private static SimReport run(
+    static SimReport run(
         final SimOptions options,
         final IntPredicate isKept,
         final Consumer<String> lines,

@@ -162,7 +162,7 @@ final class SpecRun
         command.addAll(List.of("-config", name + ".cfg"));
         command.add(name.startsWith("scenario-") ? "SynodScenarios.tla" :
             name.contains("-members-") ? "SynodMembers.tla" : name.contains("-xa-") ? "SynodXa.tla" :
-            name.contains("-txn") ? "SynodTxn.tla" : "Synod.tla");
+            name.contains("-txn") ? "SynodTxn.tla" : name.contains("-producers-") ? "SynodProducers.tla" : "Synod.tla");
         return command;
     }
 
@@ -172,7 +172,8 @@ final class SpecRun
         final Path directory = Path.of("target", "spec", name).toAbsolutePath();
         Files.createDirectories(directory);
         for (final String file : List.of(
-            "Synod.tla", "SynodScenarios.tla", "SynodMembers.tla", "SynodXa.tla", "SynodTxn.tla", name + ".cfg"))
+            "Synod.tla", "SynodScenarios.tla", "SynodMembers.tla", "SynodXa.tla", "SynodTxn.tla",
+            "SynodProducers.tla", name + ".cfg"))
         {
             Files.write(directory.resolve(file), Files.readAllBytes(SPEC.resolve(file)));
         }

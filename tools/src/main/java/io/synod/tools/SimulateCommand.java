@@ -83,7 +83,8 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         names = "--scenario",
         paramLabel = "NAME",
         description = "Runs only this scenario: faults, measured, wide-area, many-logs, catalog, zones, restarts, " +
-            "transactions, snapshot-reads or nodes. Default: faults for a single seed, else all except the last three.")
+            "producers, transactions, snapshot-reads or nodes. " +
+            "Default: faults for a single seed, else all except the last three.")
     private String scenarioName;
 
     @Option(names = "--trace", description = "Prints one line of JSON for each event of a single seed.")
@@ -126,7 +127,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
-                " must be faults, measured, wide-area, many-logs, catalog, zones, restarts, transactions, " +
+                " must be faults, measured, wide-area, many-logs, catalog, zones, restarts, producers, transactions, " +
                 "snapshot-reads or nodes"));
         if (!isSingle)
         {

@@ -28,7 +28,9 @@ public final class ClientChecker
     {
         final long command = order.numberOf(sessionId, requestId, buffer, offset);
         final long[] name = nameOf.putIfAbsent(command, new long[]{ sessionId, requestId });
-        Violation.check(name == null || name[0] == sessionId && name[1] == requestId, "I14",
+        // A producer resends in its next session what the previous one has not stored.
+        Violation.check(
+            name == null || name[0] == sessionId && name[1] == requestId || ProducerChecker.isTagged(command), "I14",
             "a command is sent under a second name", command, sessionId, requestId);
         Violation.check(!sessionsEnded.contains(sessionId), "I14", "sent in a session that has ended", command,
             sessionId);

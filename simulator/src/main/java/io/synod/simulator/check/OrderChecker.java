@@ -35,6 +35,7 @@ public final class OrderChecker
     /** The first slots behind backups. */
     private final Set<Long> restored = new HashSet<>();
     private final PositionChecker positions = new PositionChecker();
+    private final ProducerChecker producers = new ProducerChecker();
     private long slots;
     private long lastTimeNs = Long.MIN_VALUE;
     /** Whether each command begins with a number that no other has. */
@@ -74,6 +75,10 @@ public final class OrderChecker
             "an entry that follows a backup, or is said to", record.slot(), record.kind());
         Violation.check(record.firstSequence() == commands.size() + 1, "I12", "sequences are not dense",
             record.slot(), record.firstSequence(), commands.size());
+        if (isNumbered)
+        {
+            producers.onDecided(record);
+        }
         switch (record.kind())
         {
             case EntryKind.BATCH -> onBatch(record);
@@ -106,6 +111,7 @@ public final class OrderChecker
         seen.clear();
         decided.clear();
         positions.clear();
+        producers.clear();
         slots = 0;
         lastTimeNs = Long.MIN_VALUE;
         restored.removeIf(slot -> slot > throughSlot);
@@ -147,6 +153,11 @@ public final class OrderChecker
     public void onPositions(final int memberId, final long slot, final SavedPositions table)
     {
         positions.onTable(memberId, slot, slot == slots, table);
+    }
+
+    public ProducerChecker producers()
+    {
+        return producers;
     }
 
     public PositionChecker positions()

@@ -74,8 +74,8 @@ final class ClientMutants
         Mutant.of("A session that ended begins again", "5, I14; history 31", "client/SessionRequest.java",
             "        nonce++;\n",
             "")
-            .and(DESK, "replica.sessions()::isOpen);",
-                "slot -> slot > 0);"),
+            .and(DESK, "result)), replica.sessions()::isOpen);",
+                "result)), slot -> slot > 0);"),
         Mutant.of("Acknowledgements with a gap are taken", "5, I14", CLIENT,
             "!window.isEmpty() && place < window.groupSize(window.firstRequestId()))",
             "!window.isEmpty())").and("runs.firstSequence(i) + k - place", "runs.firstSequence(i) + k"),

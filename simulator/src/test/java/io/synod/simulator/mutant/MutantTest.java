@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.simulation.HostedLeases;
 import io.synod.simulation.HostedSeeds;
 import io.synod.simulator.ManyLogsRun;
+import io.synod.simulator.ProducersRun;
 import io.synod.simulator.RetentionRun;
 import io.synod.simulator.SimRun;
 import io.synod.simulator.WideAreaRun;
@@ -104,6 +105,13 @@ class MutantTest
     }
 
     @Test
+    void findsEveryMistakeWithProducers() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+        assertAllFound(ProducerMutants.ALL, new MutantRunner(ProducersRun.class), MEDIAN_LIMIT);
+    }
+
+    @Test
     void findsEveryMistakeWithAnswers() throws InterruptedException
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
@@ -178,7 +186,8 @@ class MutantTest
     {
         assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
             ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL,
-            WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, List.of(FullDiskMutants.GREEDY_PROMISES))
+            WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, ProducerMutants.ALL,
+            List.of(FullDiskMutants.GREEDY_PROMISES))
             .flatMap(List::stream)
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }

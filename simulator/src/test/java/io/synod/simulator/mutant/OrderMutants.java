@@ -30,8 +30,8 @@ final class OrderMutants
                 "            requestId == lastRequestIds[i] + 1, ",
                 "            requestId > lastRequestIds[i], "),
         Mutant.of("An expired session goes on", "5, I12; history 31", "session/SessionTable.java",
-            "            case EntryKind.SESSION_CLOSE -> " +
-                "close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()));\n",
+            "            case EntryKind.SESSION_CLOSE ->\n" +
+                "                close(BatchDescriptor.sessionId(entry.buffer(), entry.offset()), entry.timeNs());\n",
             ""),
         Mutant.of("A session's place is freed without a look at those behind it", "5; history 31",
             "session/SessionTable.java",

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.AckHandler;
+import io.synod.Acknowledged;
+import io.synod.Appender;
+import io.synod.ProducerOptions;
+import io.synod.client.ClientCore;
+import io.synod.client.Members;
+import io.synod.client.ProducerCore;
+import io.synod.failure.Reason;
+import io.synod.protocol.CommandList;
+import io.synod.simulator.check.ProducerChecker;
+import io.synod.simulator.check.Violation;
+import io.synod.transport.client.ReplyAdapter;
+
+/**
+ * An application that appends single commands and atomic groups with the production client, as a producer or without a
+ * name. After a crash it opens the name again, and resends some of the earlier numbers.
+ */
+final class SimProducer extends SimPolled implements AckHandler
+{
+    /** The largest group. It exceeds the requests that some runs allow in flight. */
+    static final int MAX_GROUP = 10;
+
+    private static final int WINDOW_REQUESTS = 32;
+    private static final int WINDOW_BYTES = 512;
+    private static final int MAX_PADDING = 4;
+    private static final int MAX_RESENT = 20;
+
+    /** Null if it has no identity. */
+    private final String name;
+    private final boolean choosesEpochs;
+    private final ProducerChecker checker;
+    /** The numbers that have no outcome yet. */
+    private final Deque<Long> pending = new ArrayDeque<>();
+    private ClientCore core;
+    private ReplyAdapter answers;
+    private ProducerCore producer;
+    private long instance;
+    /** 0 until the name is open. */
+    private long nextNumber;
+    private boolean hasLeft;
+
+    SimProducer(final SimClients clients, final SimRandom random, final String name, final boolean choosesEpochs)
+    {
+        super(clients, random);
+        this.name = name;
+        this.choosesEpochs = choosesEpochs;
+        checker = clients.order.producers();
+        appear();
+        pollEvery(options.clients().pauseNs() / 2);
+    }
+
+    private void appear()
+    {
+        instance = clients.newInstance();
+        producer = name == null ? null : new ProducerCore(name, drawOptions(), instance);
+        nextNumber = name == null ? 1 : 0;
+        connect();
+    }
+
+    private ProducerOptions drawOptions()
+    {
+        final ProducerOptions drawn = ProducerOptions.defaults().withStartAfter(checker.lastNumber(name)).withExpiry(
+            Duration.ofNanos(options.timing().leaderTimeoutNs() * random.pick(4, 1000, 1000)));
+        return choosesEpochs ?
+            drawn.withEpoch(1 + events.nowNs() / options.timing().leaderTimeoutNs() / 4 + random.between(0, 1)) : drawn;
+    }
+
+    private void connect()
+    {
+        links = clients.newLinks(random);
+        core = new ClientCore(links, clients.times(), Members.NOBODY, WINDOW_REQUESTS, WINDOW_BYTES,
+            options.limits().maxCommandLength(), random.nextLong());
+        if (producer == null)
+        {
+            core.wantSession();
+        }
+        else
+        {
+            core.produceAs(producer);
+        }
+        answers = links.answersTo(core);
+    }
+
+    @Override
+    void poll(final long nowNs)
+    {
+        if (hasLeft)
+        {
+            return;
+        }
+        core.onTime(nowNs, this, SimSession.NO_QUERIES);
+        final long lastBefore = producer == null ? 0 : producer.lastNumber();
+        links.pollReplies(answers);
+        Violation.check(producer == null || producer.lastNumber() >= lastBefore, "I22",
+            "a producer's last number falls", instance, lastBefore);
+        core.work();
+        Violation.check(core.inFlight() == pending.size(), "I14", "requests without an outcome that are forgotten",
+            instance, core.inFlight(), pending.size());
+        final boolean hasFailed = producer != null && producer.failure() != null;
+        if (hasFailed)
+        {
+            checkFailure(producer.failure().reason());
+        }
+        if (isDone)
+        {
+            leaveIfIdle();
+        }
+        else if (random.chance(hasFailed ? 0.1 : 0.005))
+        {
+            vanish();
+        }
+        else if (producer != null && producer.hasOpened() && !hasFailed && pending.isEmpty() && random.chance(0.05))
+        {
+            rest();
+        }
+        else if (core.sessionId() != 0 && pending.size() < 2 * options.clients().window())
+        {
+            offer();
+        }
+    }
+
+    private void leaveIfIdle()
+    {
+        hasLeft = pending.isEmpty();
+        if (hasLeft)
+        {
+            links.vanish();
+        }
+    }
+
+    /** An idle producer gives up its connection, and later continues on a new one. */
+    private void rest()
+    {
+        core.closeSession();
+        links.vanish();
+        connect();
+        pause(random.exponential(options.timing().leaderTimeoutNs()));
+    }
+
+    private void checkFailure(final Reason reason)
+    {
+        if (reason == Reason.PRODUCER_FENCED)
+        {
+            checker.onFenced(name, instance, producer.epoch());
+        }
+        else
+        {
+            Violation.check(reason == Reason.PRODUCER_EXPIRED || reason == Reason.CLUSTER_REPLACED, "I22",
+                "a producer fails with " + reason);
+            checker.onForgotten(name);
+        }
+    }
+
+    private void offer()
+    {
+        if (producer != null && (nextNumber == 0 || random.chance(0.05)))
+        {
+            nextNumber = Math.max(1, producer.lastNumber() + pending.size() + 2 - random.between(0, MAX_RESENT));
+        }
+        final int count = random.chance(0.5) ? 1 : random.between(2, random.pick(3, MAX_GROUP));
+        final byte[][] commands = new byte[count][];
+        for (int i = 0; i < count; i++)
+        {
+            commands[i] =
+                ProducerChecker.command(instance, nextNumber + i, count - 1 - i, random.between(0, MAX_PADDING));
+        }
+        final DirectBuffer bytes = count == 1 ? new UnsafeBuffer(commands[0]) : CommandList.of(commands);
+        final long result = producer != null ? core.produce(nextNumber, bytes, 0, bytes.capacity(), count) :
+            count == 1 ? core.offer(bytes, 0, bytes.capacity()) : core.offerAll(bytes, 0, bytes.capacity(), count);
+        Violation.check(result != Appender.TOO_LONG, "I14", "rejected as too long", instance, count);
+        if (result > 0)
+        {
+            for (int i = 0; i < count; i++)
+            {
+                pending.add(nextNumber++);
+            }
+        }
+        else if (result == ProducerCore.DUPLICATE)
+        {
+            checker.onAcknowledged(name, nextNumber, producer.sequenceOf(nextNumber));
+            checker.onAcknowledged(name, nextNumber + count - 1, 0);
+            nextNumber += count;
+        }
+        else if (result == ProducerCore.OUT_OF_ORDER || result == ProducerCore.NO_HISTORY)
+        {
+            nextNumber = producer.lastNumber() + pending.size() + 1;
+        }
+    }
+
+    @Override
+    public void onAck(final long requestId, final long sequence, final Acknowledged durability)
+    {
+        if (producer == null)
+        {
+            clients.order.onAcknowledged(ProducerChecker.idOf(instance, pending.remove()), sequence);
+        }
+        else
+        {
+            checker.onAcknowledged(name, pending.remove(), sequence);
+        }
+    }
+
+    @Override
+    public void onUnknown(final long requestId)
+    {
+        Violation.check(producer == null, "I22", "a producer has an unknown outcome", instance, requestId);
+        pending.remove();
+    }
+
+    @Override
+    public void onRefused(final long requestId, final long reason)
+    {
+        // An instance with the same epoch may have appended a part of a group's numbers meanwhile.
+        Violation.check(reason == ProducerCore.FAILED || reason == ProducerCore.OUT_OF_ORDER && choosesEpochs, "I22",
+            "a command in flight is rejected", instance, requestId, reason);
+        pending.remove();
+    }
+
+    @Override
+    public List<SimLink> linksTo(final int memberId)
+    {
+        return hasLeft ? List.of() : super.linksTo(memberId);
+    }
+
+    @Override
+    public void vanish()
+    {
+        if (!isDone)
+        {
+            links.vanish();
+            pending.clear();
+            appear();
+        }
+    }
+
+    @Override
+    public boolean isSatisfied()
+    {
+        return hasLeft;
+    }
+}
