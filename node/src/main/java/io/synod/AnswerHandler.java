@@ -22,11 +22,11 @@ public interface AnswerHandler
      * Called when a query has failed and will have no result.
      *
      * @param queryId the id that {@link Querier#ask} returned.
-     * @param reason  {@link Appender#NO_STATE_MACHINE}, {@link Appender#QUERY_FAILED} or
-     *                {@link Appender#CONNECTION_LIMIT}; see {@link Appender#describe}.
+     * @param reason  {@link Appender#NO_STATE_MACHINE}, {@link Appender#QUERY_FAILED},
+     *                {@link Appender#CONNECTION_LIMIT} or {@link Appender#REPLACED}; see {@link Appender#describe}.
      */
     default void onRefused(final long queryId, final long reason)
     {
-        // For programs that know that all members host a state machine, and that it throws nothing.
+        // Handlers need not implement this if all members host a state machine that never throws.
     }
 }

@@ -37,7 +37,7 @@ public final class Attempts
         STOP
     }
 
-    /** Who reads what. The partition is empty for a log. */
+    /** The log or topic, and the group or listener that reads it. The partition is empty for a log. */
     public record Origin(String source, OptionalInt partition, Optional<String> group)
     {
         String describe(final long sequence)
@@ -110,7 +110,7 @@ public final class Attempts
         return Optional.ofNullable(failure);
     }
 
-    /** The reader has handled its record, or has moved to another one. */
+    /** Call this when the reader has handled its record, or has moved to another one. */
     public void clear()
     {
         phase = Phase.CLEAR;
@@ -122,7 +122,7 @@ public final class Attempts
         failure = null;
     }
 
-    /** The handler or the codec has thrown. */
+    /** Call this when the handler or the codec has thrown. */
     public void onFailure(final Failed attempt, final long nowNs)
     {
         failed = attempt;

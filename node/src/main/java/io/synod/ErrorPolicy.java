@@ -176,7 +176,7 @@ public final class ErrorPolicy
         return overflows ? maxBackoff.toNanos() : Math.min(firstNs << (attempts - 1), maxBackoff.toNanos());
     }
 
-    /** Whether the failure says nothing about the record, which must therefore never be skipped. */
+    /** Whether the failure is unrelated to the record, which must therefore not be skipped. */
     static boolean isFatal(final Throwable thrown)
     {
         return thrown instanceof Error || causesOf(thrown).anyMatch(cause -> cause instanceof InterruptedException ||

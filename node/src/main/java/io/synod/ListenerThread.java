@@ -159,7 +159,7 @@ final class ListenerThread implements Listener
     {
         while (!isClosing && !subscription.isClosed() && attempts.waitNs(System.nanoTime()) > 0)
         {
-            // An interrupt that a handler has left would end every sleep at once.
+            // An interrupt left by a handler would end every sleep immediately.
             Thread.interrupted();
             LockSupport.parkNanos(this, Math.min(RECHECK_NS, attempts.waitNs(System.nanoTime())));
         }
@@ -226,7 +226,7 @@ final class ListenerThread implements Listener
         }
     }
 
-    /** Does without a memory fence per command. A waiter that this misses looks again after {@link #RECHECK_NS}. */
+    /** Avoids a memory fence per command. A waiter that this misses checks again after {@link #RECHECK_NS}. */
     private void pass(final long sequence)
     {
         passedThrough.setRelease(sequence);

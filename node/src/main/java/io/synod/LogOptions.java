@@ -194,8 +194,8 @@ public final class LogOptions
     }
 
     /**
-     * Has a member lead the log whenever it is running, whatever its priority. It gets a replica if it has none. The
-     * option has no effect while the cluster has no such voter.
+     * Makes a member lead the log whenever it is running, regardless of its priority. It gets a replica if it has none.
+     * The option has no effect while the cluster has no such voter.
      *
      * @param memberId from 0 to 63.
      */

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record LogSurvivors(LogInfo log, boolean hasMajority, List<Replica> replicas)
 {
-    /** In place of a sequence, if a replica's files were not read. */
+    /** Instead of a sequence, if a replica's files were not read. */
     public static final long UNKNOWN = -1;
 
     /** The condition of a replica. Later releases may add constants. */

@@ -4,7 +4,7 @@ package io.synod;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * The surroundings of the state machine of one replica of a named log. All methods are thread-safe. Only the name, id
+ * The environment of the state machine of one replica of a named log. All methods are thread-safe. Only the name, id
  * and options are the same on every member, so the replicated state must not depend on anything else.
  */
 public interface MachineContext

@@ -41,7 +41,7 @@ public final class PositionException extends SynodException
             endSequence + ": the log was restored from a backup or created again", timeAfter(position));
     }
 
-    /** The commands that replace lost ones are later than those. An earlier command means an unrelated history. */
+    /** Commands that replace lost ones have later times, so an earlier time means an unrelated history. */
     static PositionException afterOtherCommand(final LogPosition position, final long actualTimeNs)
     {
         return new PositionException(position, "follows a command that is no longer in the log: the log was " +

@@ -56,7 +56,7 @@ public interface StateLimit
      */
     default void onOthersHeap(final long bytes)
     {
-        // Without this method a state has an equal part of the heap, whatever the others take.
+        // By default each state gets an equal share of the heap, regardless of the others' usage.
     }
 
     /**
@@ -68,7 +68,7 @@ public interface StateLimit
      */
     default void onOtherLogsHeap(final long bytes)
     {
-        // Without this method a state may take the whole heap, whatever other logs take.
+        // By default a state may use the whole heap, regardless of other logs' usage.
     }
 
     /**

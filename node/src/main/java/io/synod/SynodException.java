@@ -11,8 +11,8 @@ import io.synod.failure.SynodFailure;
 
 /**
  * Signals that a node, a client or the store could not perform an operation. {@link #reason} identifies the cause, and
- * {@link #isRetrySafe} tells whether the operation may be repeated. Synod's exceptions with other superclasses have the
- * same two methods; see {@link SynodFailure}.
+ * {@link #isRetrySafe} returns whether the operation may be repeated. Synod's exceptions with other superclasses have
+ * the same two methods; see {@link SynodFailure}.
  */
 public class SynodException extends IllegalStateException implements SynodFailure
 {

@@ -18,8 +18,9 @@ import io.synod.NamedLogs;
 import io.synod.protocol.MemberSet;
 
 /**
- * The replicated state of the catalog. It only records: where a log goes is decided outside ({@link Planner}), so that
- * a release can change that without making members differ. The applier changes it while the node's agent reads it.
+ * The replicated state of the catalog. It only records decisions. Placement is decided outside ({@link Planner}), so
+ * that a release can change it without making members diverge. The applier changes the state while the node's agent
+ * reads it.
  */
 public final class Catalog
 {
@@ -49,7 +50,7 @@ public final class Catalog
     private final long[] drainRevisions = new long[Long.SIZE];
     /** For each node, the epoch of log 0 in which it was marked; 0 if it does not drain. */
     private final int[] drainEpochs = new int[Long.SIZE];
-    /** The last epoch of the catalog's membership in which a learner's promotion was called off. */
+    /** The last epoch of the catalog's membership in which a learner's promotion was cancelled. */
     private int unsafeEpoch;
     /** For each log that has been altered, the revision of the last alteration. */
     private final TreeMap<Integer, Long> alterations = new TreeMap<>();
@@ -528,7 +529,7 @@ public final class Catalog
         {
             throw new IOException("the catalog's snapshot has format " + format + ": upgrade this member");
         }
-        // If reading fails, the agent takes the state for an outdated one and does not act on it.
+        // If reading fails, the agent treats the state as outdated, and does not act on it.
         revision = 0;
         final long snapshotRevision = in.readLong();
         nextId = in.readInt();

@@ -92,7 +92,7 @@ public final class CatalogClient
         }
     }
 
-    /** Looks up a log for use. Nobody may use it before it is formed, because its creation can still start over. */
+    /** Looks up a log for use. It must not be used before it is formed, because its creation can still start over. */
     public CompletableFuture<CatalogEntry> awaitCreation(final String name)
     {
         final CompletableFuture<CatalogEntry> formed = new CompletableFuture<>();
@@ -149,7 +149,7 @@ public final class CatalogClient
         });
     }
 
-    /** A repeat of the command conflicts with the command itself, and the change must not be applied twice then. */
+    /** A retried command conflicts with its first copy, and the change must then not be applied twice. */
     private CompletableFuture<CatalogEntry> afterAlter(
         final Answer answer, final String name, final LogOptions options, final UnaryOperator<LogOptions> change)
     {

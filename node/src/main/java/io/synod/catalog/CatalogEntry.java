@@ -11,12 +11,13 @@ import io.synod.protocol.MemberSet;
 /**
  * What the catalog knows about one log.
  *
- * @param token      drawn by the client that created the log. Unlike the id, it stays when a creation starts over.
+ * @param token      a random number from the client that created the log. Unlike the id, it survives a restarted
+ *                   creation.
  * @param revision   the sequence of the command that last changed this entry.
  * @param wanted     where the log should be.
  * @param actual     the newest membership that a leader of the log has reported.
  * @param absent     the nodes that should have a replica, and have reported that they do not.
- * @param applicants those of them that have started an empty replica, which waits to be admitted.
+ * @param applicants the absent nodes that have started an empty replica, which waits to be admitted.
  */
 public record CatalogEntry(
     int id,

@@ -9,7 +9,7 @@ import io.synod.protocol.MemberSet;
  */
 final class CatalogStart
 {
-    /** How long a replica that is not admitted keeps its plan when another one seems right. */
+    /** How long an unadmitted replica keeps its plan before it is reopened with a different one. */
     private static final long PATIENCE_NS = 2_000_000_000L;
 
     private final int nodeId;
@@ -50,7 +50,7 @@ final class CatalogStart
             isKnownToExist = true;
             if (local.isRemoved())
             {
-                // The catalog's leader has removed this node by an outdated list of nodes.
+                // The catalog's leader removed this node, based on an outdated list of nodes.
                 replicas.delete(Catalog.ID);
             }
             return;

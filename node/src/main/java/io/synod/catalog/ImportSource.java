@@ -13,15 +13,15 @@ import io.synod.LogOptions;
  * which is a temporary named log, and then creates the log with this record as a property. The catalog removes the
  * property when the log has formed, so no backup, repair or copy of its options ever sees it.
  * <p>
- * The upload's name follows from the new log's name, so a client cannot make the members read any other log.
+ * The upload's name is derived from the new log's name, so a client cannot make the members read any other log.
  *
- * @param uploadId tells the upload from earlier and later ones with the same name.
- * @param length   the bytes of the backup.
+ * @param uploadId distinguishes the upload from earlier and later ones with the same name.
+ * @param length   the size of the backup in bytes.
  * @param through  the last command to restore; {@link Long#MAX_VALUE} for all.
  */
 public record ImportSource(int uploadId, long length, long through)
 {
-    /** Follows the name of a log in the name of its upload. */
+    /** Appended to a log's name to form the name of its upload. */
     public static final String SUFFIX = ".restoring";
 
     private static final String SOURCE = "synod.restoreFrom";

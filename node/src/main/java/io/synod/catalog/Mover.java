@@ -10,9 +10,9 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Brings the logs that this node leads to their places, one membership change at a time, and hands each to the node
- * that should lead it. It changes only the membership that the catalog has recorded, so the catalog lists every voter
- * as a member, even if a leader acts on an outdated entry.
+ * Moves the logs that this node leads to their placements, one membership change at a time, and transfers each to the
+ * node that should lead it. It changes only the membership that the catalog has recorded, so the catalog lists every
+ * voter as a member, even if a leader acts on an outdated entry.
  */
 final class Mover
 {
@@ -25,7 +25,7 @@ final class Mover
     private static final long PACE_NS = 5_000_000L;
     private static final int BURST = 16;
 
-    /** The last of some attempts at one goal. */
+    /** The latest of repeated attempts at one goal. */
     private record Attempt(long goal, int count, long timeNs)
     {
     }
@@ -49,7 +49,7 @@ final class Mover
         handOvers.values().removeIf(attempt -> nowNs - attempt.timeNs() >= FORGET_NS);
     }
 
-    /** Takes the next step for a log that this node leads. Returns whether the log needs another look soon. */
+    /** Takes the next step for a log that this node leads. Returns whether the log must be checked again soon. */
     boolean move(
         final CatalogEntry entry,
         final Replicas.Local local,
@@ -103,7 +103,7 @@ final class Mover
         final Roll actual = entry.actual();
         final long admitted = entry.applicants() & wanted.members();
         final long promoted = wanted.voters() & actual.learners() & ~entry.absent();
-        // A voter goes only when all voters that stay have the log.
+        // Remove a voter only when all remaining voters have the log.
         final boolean isComplete =
             wanted.voters() != MemberSet.EMPTY && (wanted.voters() & ~(actual.voters() & ~entry.absent())) == 0;
         final long leaving = isComplete ? actual.voters() & ~wanted.voters() : MemberSet.EMPTY;

@@ -16,7 +16,7 @@ final class Planner
     private final long draining;
     /** The nodes that should have replicas, though some may be down. */
     private final long eligible;
-    /** Those of them that are running and follow the catalog. */
+    /** The eligible nodes that are running and follow the catalog. */
     private final long available;
     /** The available nodes whose zone is known. Only they get replicas that could stay where they are. */
     private final long located;

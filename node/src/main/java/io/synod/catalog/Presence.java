@@ -3,7 +3,7 @@ package io.synod.catalog;
 
 import io.synod.protocol.MemberSet;
 
-/** Which nodes are running, as far as this one hears. A short silence does not count. */
+/** Tracks which nodes are running, based on what this node hears. A short silence is ignored. */
 final class Presence
 {
     private static final long GRACE_NS = 1_000_000_000L;
@@ -40,7 +40,7 @@ final class Presence
         return recent;
     }
 
-    /** Returns the nodes that have been heard for some seconds, so that they are not about to fail again. */
+    /** Returns the nodes that have been heard for several seconds, and so are unlikely to be flapping. */
     long steady()
     {
         return steady;

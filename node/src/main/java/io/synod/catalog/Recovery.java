@@ -36,8 +36,8 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /**
-     * @param token      drawn by the client, so that a repeated request has no second effect.
-     * @param firstEpoch of the continued log. Every replica with a lower epoch is obsolete.
+     * @param token      a random number from the client, so that a repeated request has no second effect.
+     * @param firstEpoch the first epoch of the continued log. Every replica with a lower epoch is obsolete.
      * @param failure    why the survivor could not continue the log; otherwise empty.
      */
     record Order(long token, int survivor, int firstEpoch, String failure)
@@ -101,7 +101,7 @@ record Recovery(Inquiry inquiry, Order order)
         return inquiry.isOpen() && inquiry.round() == round;
     }
 
-    /** Returns whether the request rests on the last inquiry, which has found its survivor and no majority. */
+    /** Returns whether the request is based on the last inquiry, which found its survivor and no majority. */
     boolean allows(final Request.Recover request, final CatalogEntry entry)
     {
         return !inquiry.isOpen() && inquiry.round() == request.round() && inquiry.epoch() == entry.actual().epoch() &&

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.protocol.MemberSet;
 
 /**
- * Holds back the removal of a node from log 0 until its replicas have moved. Each request for the removal renews a
- * mark in the catalog, which expires if the operator gives up. Requests, marks and answers hold for one epoch of log 0,
+ * Delays the removal of a node from log 0 until its replicas have moved. Each removal request renews a mark in the
+ * catalog, which expires if the operator gives up. Requests, marks and answers are valid for one epoch of log 0,
  * because in a later one the id may belong to a new node.
  */
 final class Removals
@@ -32,7 +32,7 @@ final class Removals
     private final long[] seenRevisions = new long[Long.SIZE];
     private final long[] seenNs = new long[Long.SIZE];
 
-    /** For any thread; does not block. The epoch is that of log 0's membership. */
+    /** For any thread; does not block. The epoch is log 0's. */
     boolean mayRemove(final int node, final int epoch)
     {
         final Removable known = removable;
@@ -85,7 +85,7 @@ final class Removals
         renewing = MemberSet.EMPTY;
     }
 
-    /** A learner of the catalog can go, once it can no longer be promoted. */
+    /** A learner of the catalog may be removed once it can no longer be promoted. */
     private static boolean isDrained(final Catalog catalog, final int node)
     {
         final List<CatalogEntry> entries = catalog.entries();
@@ -94,7 +94,7 @@ final class Removals
             entry.id() == Catalog.ID ? entry.wanted().voters() | entry.actual().voters() : entry.nodes(), node));
     }
 
-    /** On the catalog's leader: clears the marks of earlier epochs, and those that nobody renews. */
+    /** On the catalog's leader: clears the marks of earlier epochs, and those that are no longer renewed. */
     void expire(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
     {
         final long draining = catalog.draining();

@@ -12,18 +12,18 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LogNote;
 
 /**
- * Compares a node's replicas with the catalog, to find out whether another node may be stopped. The node is ready when
- * it has a current catalog, and votes in every log that counts on it.
+ * Compares a node's replicas with the catalog, to determine whether another node may be stopped. The node is ready when
+ * it has a current catalog, and votes in every log that depends on it.
  * <p>
- * A log that has lost its majority is excused after a while: waiting cannot help it, and it must not block the
- * restarts of a cluster whose other logs are healthy. One thread calls {@link #look}.
+ * A log that has lost its majority is ignored after a while: waiting cannot help it, and it must not block the restarts
+ * of a cluster whose other logs are healthy. One thread calls {@link #look}.
  */
 public final class ReplicaCheck
 {
     static final long PATIENCE_NS = 30_000_000_000L;
 
     /**
-     * What one look has found.
+     * The result of one check.
      *
      * @param notes       the logs without a majority, and those whose replica this node lacks.
      * @param unreadiness why the node is not ready, without names of logs; empty if it is ready.

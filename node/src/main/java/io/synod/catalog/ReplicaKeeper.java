@@ -29,7 +29,7 @@ final class ReplicaKeeper
         this.replicas = replicas;
     }
 
-    /** Makes way for further replicas to join. Call this once before each series of {@link #keep}. */
+    /** Frees join slots for further replicas. Call this once before each series of {@link #keep}. */
     void release(final long nowNs)
     {
         joining.entrySet().removeIf(began ->
@@ -44,7 +44,7 @@ final class ReplicaKeeper
      * Takes the next step for one log. The entry must be at least as new as this process.
      *
      * @param local null if the log has no directory here.
-     * @return whether the log needs another look soon.
+     * @return whether the log must be checked again soon.
      */
     boolean keep(final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
     {
@@ -82,7 +82,7 @@ final class ReplicaKeeper
         return isWanted;
     }
 
-    /** A log needs all its founders, so each can reject it by what it knows of its own heap. */
+    /** A log needs all its founders, so each can reject it based on its own heap. */
     private void found(final CatalogEntry entry, final List<Update> updates)
     {
         final String refusal = replicas.refusalOfReplica(true);

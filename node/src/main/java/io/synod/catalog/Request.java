@@ -29,7 +29,8 @@ sealed interface Request
     /**
      * A command that replaces a log's options.
      *
-     * @param revision of the entry that the client has read. The command has no effect if the log was altered since.
+     * @param revision the revision of the entry that the client read. The command has no effect if the log was altered
+     *                 since.
      */
     record Alter(String name, long token, long revision, LogOptions options) implements Request
     {
@@ -75,7 +76,7 @@ sealed interface Request
     {
     }
 
-    /** A query for those of some logs that have been dropped. Without ids, it only returns the revision. */
+    /** A query for which of the given logs have been dropped. Without ids, it only returns the revision. */
     record Dropped(List<Integer> ids) implements Request
     {
     }

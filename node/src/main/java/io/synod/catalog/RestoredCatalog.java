@@ -9,8 +9,8 @@ import io.synod.LogOptions;
 import io.synod.protocol.MemberSet;
 
 /**
- * The catalog of a restored cluster. The old catalog names the old members, so it is not backed up. Each new member
- * derives the same places from the list of restored logs instead, and the same commands for its catalog.
+ * The catalog of a restored cluster. The old catalog names the old members, so it is not backed up. Instead, each new
+ * member derives the same placements, and the same catalog commands, from the list of restored logs.
  */
 public final class RestoredCatalog
 {

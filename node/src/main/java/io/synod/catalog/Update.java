@@ -3,7 +3,7 @@ package io.synod.catalog;
 
 import io.synod.LogOptions;
 
-/** What a node tells the catalog. An update that is repeated or out of date does no harm. */
+/** A node's report to the catalog. An update that is repeated or out of date does no harm. */
 sealed interface Update
 {
     /** As {@link Request#needsUpgrade}. An agent sends such an update only if {@link Catalog#isUpgraded}. */
@@ -45,7 +45,9 @@ sealed interface Update
     /** A founder cannot start its replica, so the creation fails. */
     record Fail(int id, String cause) implements Update
     {
-        /** Starts the cause if a limit was reached. The message has no field for a code, and 0.1.0 must read it. */
+        /**
+         * The prefix of the cause if a limit was reached. The message has no field for a code, and 0.1.0 must read it.
+         */
         static final String LIMIT = "a full ";
     }
 

@@ -275,7 +275,7 @@ public final class Members
         }
     }
 
-    /** Tells all members that this client disconnects. */
+    /** Notifies all members that this client disconnects. */
     public void disconnect()
     {
         for (final KnownMember member : members)

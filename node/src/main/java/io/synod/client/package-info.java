@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The logic of a client, without threads, sockets and clocks: which member leads, which requests are not acknowledged,
- * and how far a subscription is.
+ * The logic of a client, without threads, sockets or clocks. It tracks the leader, the unacknowledged requests, and
+ * the position of a subscription.
  *
  * <pre>
  *   ClientCore ----&gt; SessionRequest, RequestWindow, QueryCore, AdminRequests     SubscriberCore

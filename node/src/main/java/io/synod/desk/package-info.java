@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Holds one released name, the limits for clients. What serves them is in {@code io.synod.server}.
- *
- * May import: protocol.
+ * Holds one released class, the limits for clients. Clients are served by {@code io.synod.server}. May import:
+ * protocol.
  */
 package io.synod.desk;

@@ -9,13 +9,13 @@ import io.synod.member.Histogram;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * How a cluster is now, and what has happened since the look before.
+ * A cluster's current status, and what has changed since the previous poll.
  *
- * @param timeMs   when that was, since 1970.
- * @param seconds  since the look before.
- * @param before   what the members answered then.
- * @param now      what they answer now: the same members, in the order of their ids.
- * @param symptoms what {@code synod doctor} says of it.
+ * @param timeMs   the time of the poll, since 1970.
+ * @param seconds  the time since the previous poll.
+ * @param before   the members' previous answers.
+ * @param now      their current answers: the same members, in the order of their ids.
+ * @param symptoms the findings of {@code synod doctor}.
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
@@ -29,7 +29,7 @@ public record ClusterLook(
 {
     private static final double MILLIS = 1000;
 
-    /** Finds out what is wrong. */
+    /** Diagnoses two polls. */
     public static ClusterLook of(
         final double seconds,
         final List<? extends MemberAnswer> before,
@@ -41,7 +41,7 @@ public record ClusterLook(
     }
 
     /**
-     * Times in milliseconds; negative if there were none, or the member does not tell.
+     * Latencies in milliseconds; negative if there were no samples, or the member does not report them.
      *
      * @hidden
      */
@@ -50,7 +50,7 @@ public record ClusterLook(
         static Times between(final long[] then, final long[] now)
         {
             final long[] counts = new long[now.length];
-            // Each count begins again behind 2^32.
+            // The counts wrap around at 2^32.
             Arrays.setAll(counts, i -> now[i] - then[i] & 0xFFFF_FFFFL);
             return new Times(
                 Histogram.quantile(counts, 0.5) * MILLIS, Histogram.quantile(counts, 0.99) * MILLIS);
@@ -58,11 +58,11 @@ public record ClusterLook(
     }
 
     /**
-     * What happened at one member between the two looks.
+     * One member's activity between the two polls.
      *
-     * @param commandsPerSecond negative if that is not known.
-     * @param commands          from their arrival until their clients are told.
-     * @param forces            of the disk.
+     * @param commandsPerSecond negative if unknown.
+     * @param commands          the latency from a command's arrival until it is acknowledged.
+     * @param forces            the fsync latency.
      * @hidden
      */
     public record Pace(double commandsPerSecond, Times commands, Times forces)
@@ -71,15 +71,15 @@ public record ClusterLook(
     }
 
     /**
-     * Compares the two answers of a member.
+     * Compares a member's two answers.
      *
-     * @param index of its answers.
+     * @param index the index of its answers.
      */
     public Pace pace(final int index)
     {
         final MemberStatus then = before.get(index).status();
         final MemberStatus today = now.get(index).status();
-        // Less than before: it was started again.
+        // Lower counters mean that the member has restarted.
         return then == null || today == null || today.commands < then.commands || today.forces < then.forces ||
             today.tailPosition < then.tailPosition ? Pace.UNKNOWN :
             new Pace((today.commands - then.commands) / seconds, Times.between(then.commandTimes, today.commandTimes),

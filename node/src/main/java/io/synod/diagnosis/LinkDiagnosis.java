@@ -7,7 +7,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;
 
-/** Finds broken links. Each member reports which members it hears, and what the others have told it about that. */
+/** Finds broken links. Each member reports which members it hears, and which members its peers hear. */
 record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom> symptoms)
 {
     private static final String SAME_MEMBERS =
@@ -58,7 +58,7 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
         }
     }
 
-    /** Whether the member has reported in which direction its link is cut. That is a finding of its own. */
+    /** Whether the member has reported the direction in which its link is cut, which is a separate finding. */
     private static boolean knowsDirection(final MemberAnswer answer)
     {
         return answer.status().alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.LINK_ONE_WAY);
@@ -81,8 +81,8 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
     }
 
     /**
-     * Whether a member hears another one. The listener says so itself; if it does not answer, the speaker says what it
-     * was told, as long as it hears the listener.
+     * Whether a member hears another. This uses the listener's own report or, if it did not answer, the speaker's copy
+     * of it, provided that the speaker still hears the listener.
      */
     private static boolean hears(final MemberAnswer listener, final MemberAnswer speaker)
     {

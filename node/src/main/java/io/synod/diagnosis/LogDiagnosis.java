@@ -22,7 +22,7 @@ final class LogDiagnosis
     {
     }
 
-    /** Adds what is wrong. The log is null if the member says nothing about it. */
+    /** Adds the findings. The log status is null if the member reports none. */
     static void look(final String who, final LogStatus log, final List<Symptom> symptoms)
     {
         if (log == null)

@@ -7,7 +7,7 @@ import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;
 
-/** Finds what is wrong with one member from its own answers. */
+/** Diagnoses one member from its own answers. */
 final class MemberDiagnosis
 {
     private final String who;
@@ -21,7 +21,7 @@ final class MemberDiagnosis
      *
      * @param answer        its later answer, with a status.
      * @param before        its first status; null if it did not answer then.
-     * @param decidedBefore greatest decided sequence that any member had at the first answer.
+     * @param decidedBefore the highest decided sequence of any member at the first answer.
      */
     MemberDiagnosis(
         final MemberAnswer answer, final MemberStatus before, final long decidedBefore, final List<Symptom> symptoms)
@@ -78,7 +78,7 @@ final class MemberDiagnosis
             alarm.kind().remedy());
     }
 
-    /** Why nothing of the log is removed: {@link AlarmKind#LOW_ROOM} has it behind its first semicolon. */
+    /** Why the log is not truncated: the cause of {@link AlarmKind#LOW_ROOM}, from its first semicolon. */
     private String logHold()
     {
         return now.alarms.stream()
@@ -87,7 +87,7 @@ final class MemberDiagnosis
             .findFirst().orElse("");
     }
 
-    /** Whether the member has said itself why it stores nothing: what follows from that is no finding of its own. */
+    /** Whether the member has reported a disk problem. Its consequences are then not separate findings. */
     private boolean isDiskToBlame()
     {
         return now.alarms.stream().anyMatch(

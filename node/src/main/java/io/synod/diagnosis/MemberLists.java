@@ -13,8 +13,8 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 
 /**
- * The option {@code members} of each member. Lists may differ without harm, because a machine may have several names.
- * But if members do not hear each other, that is the most likely cause.
+ * Compares the members' {@code members} options. They may differ harmlessly, because a machine may have several names.
+ * But if members do not hear each other, a difference is the most likely cause.
  */
 final class MemberLists
 {
@@ -62,7 +62,7 @@ final class MemberLists
         }
     }
 
-    /** Lists each address that the members have for one of them, with those that have it; null if they all agree. */
+    /** Lists the addresses configured for one member, and which members use each; null if all agree. */
     String differencesAbout(final int memberId)
     {
         return differences(memberId, new LinkedHashMap<>());

@@ -24,7 +24,7 @@ import io.synod.transport.client.NamedLogsStatus;
 @Internal
 public final class NamedLogsView
 {
-    /** So many logs, and so many lags, are listed. */
+    /** The maximum number of logs, and of lags, that are listed. */
     private static final int LISTED = 10;
     private static final int LARGEST = 5;
 

@@ -17,7 +17,7 @@ import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.keys.Keys;
 
-/** What a plain datagram finds out about members that do not answer otherwise. */
+/** The results of probing, with a plain datagram, the members that do not otherwise respond. */
 @Internal
 public final class Probes
 {
@@ -30,10 +30,10 @@ public final class Probes
     private final Set<Integer> silentOnMachinesThatAnswer;
 
     /**
-     * Takes what was found out.
+     * Wraps the results.
      *
-     * @param clusterName                the one that this command was given.
-     * @param silentOnMachinesThatAnswer members from which nothing came, though their machines are there.
+     * @param clusterName                the cluster name that this command was given.
+     * @param silentOnMachinesThatAnswer the members that are silent although their hosts are reachable.
      */
     Probes(
         final String clusterName,
@@ -45,7 +45,7 @@ public final class Probes
         this.results = results;
     }
 
-    /** Asks all that gave no status, at once. */
+    /** Probes all members that gave no status, concurrently. */
     public static Probes ask(
         final String clusterName, final Keys keys, final List<? extends MemberAnswer> answers, final long timeoutNs)
     {
@@ -95,13 +95,13 @@ public final class Probes
                 "thread that is waiting for the disk. The member resumes automatically when the disk responds");
     }
 
-    /** Whether nothing comes from a member, though its machine is there and does not say that its port is free. */
+    /** Whether a member is silent, although its host is reachable and does not report the port as closed. */
     boolean standsStill(final MemberAnswer answer)
     {
         return silentOnMachinesThatAnswer.contains(answer.address().memberId());
     }
 
-    /** Whether one has answered. */
+    /** Whether any member has answered its probe. */
     public boolean areAnyAnswered()
     {
         return results.values().stream().anyMatch(result -> result.reach() == Probe.Reach.ANSWERED);
@@ -119,7 +119,7 @@ public final class Probes
         return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.SILENT;
     }
 
-    /** Members that have another cluster name than this command refuse all that it says; null if one has the same. */
+    /** The finding that the members have another cluster name, and so reject this command; null if any has the same. */
     public Symptom otherCluster()
     {
         final List<Probe.Reply> replies = results.values().stream().map(Probe.Result::reply)
@@ -136,8 +136,8 @@ public final class Probes
     }
 
     /**
-     * Says for sure why a member gives no status; null if the probe has not found out. {@code who} names the member
-     * with its address, and {@code start} says how to start it again.
+     * Explains why a member gives no status; null if the probe was inconclusive. {@code who} names the member with its
+     * address, and {@code start} is the advice for restarting it.
      */
     Symptom of(final MemberAnswer answer, final String who, final String start)
     {

@@ -16,7 +16,7 @@ final class Roster
     private long reached;
     /** As reported by the members that answer; the members that were asked, if none answers. */
     private long members;
-    /** Those of them that vote. */
+    /** The members that vote. */
     private long voters;
     /** The members that are heard by one that answers. */
     private long heard;
@@ -105,7 +105,7 @@ final class Roster
             .anyMatch(answer -> MemberSet.contains(heard & ~asked, Ballot.memberId(answer.status().leaderBallot)));
     }
 
-    /** Compares the members that were asked with those of the cluster. */
+    /** Compares the members that were asked with the cluster's membership. */
     void look(final List<Symptom> symptoms)
     {
         final long notAsked = members & ~asked;

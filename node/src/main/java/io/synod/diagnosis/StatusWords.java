@@ -74,7 +74,7 @@ public final class StatusWords
         return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
     }
 
-    /** How keys may explain that no member answers. Members do not tell that to strangers. */
+    /** A hint on how credentials may explain that no member answers. Members never report that to strangers. */
     public static String perhaps(final String keys)
     {
         return keys.isEmpty() ?
@@ -103,13 +103,13 @@ public final class StatusWords
         return status.release.isEmpty() ? "0.0.2 or older" : status.release;
     }
 
-    /** Also of a follower, which has nothing to refuse. */
+    /** Uses the alarm, so that it also works for a follower, which rejects no commands. */
     public static boolean isDiskFull(final MemberStatus status)
     {
         return status.alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_FULL);
     }
 
-    /** Why nothing of a log is removed; the number if a later release has written it. */
+    /** Why a log is not being truncated; the bare code if it comes from a later release. */
     public static String hold(final long code)
     {
         if (code < 0 || code >= LogHold.values().length)
@@ -142,7 +142,7 @@ public final class StatusWords
         return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
     }
 
-    /** A time that was measured or is expected, in the greatest unit of which there are two. */
+    /** Formats a duration in the largest unit that gives a value of at least two. */
     public static String duration(final long seconds)
     {
         if (seconds < 120)
@@ -157,7 +157,7 @@ public final class StatusWords
         return minutes < 48 * 60 ? minutes / 60 + " h" : number(minutes / (24 * 60)) + " days";
     }
 
-    /** When a member has last given a whole backup. */
+    /** When any member last served a complete backup. */
     public static String lastBackup(final List<? extends MemberAnswer> answers)
     {
         final LongSummaryStatistics ages = answers.stream().filter(answer -> answer.status() != null)

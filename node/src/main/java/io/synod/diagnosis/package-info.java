@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Finds out from what members say of themselves what is wrong with a cluster, and puts it into words: for
- * {@code synod doctor}, {@code synod top} and the page.
+ * Diagnoses a cluster from its members' statuses, and words the findings for {@code synod doctor}, {@code synod top}
+ * and the status page.
  *
  * <pre>
  *   ClusterLook ---&gt; Diagnosis ---&gt; Roster   MemberLists   LinkDiagnosis   MemberDiagnosis   LogDiagnosis
  *                        |       NamedLogsView   ZoneDiagnosis
- *                        \---&gt; Probes: those that do not answer, asked with a plain datagram
+ *                        \---&gt; Probes: plain datagrams to the members that do not answer
  * </pre>
  *
  * May import: member and everything below it.

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.CommandHandler;
 import io.synod.protocol.BatchDescriptor;
 
-/** Reads the commands of a batch one after the other, without copying. */
+/** Iterates over the commands of a batch, without copying. */
 public final class BatchCursor
 {
     private final UnsafeBuffer command = new UnsafeBuffer(0, 0);
@@ -51,8 +51,8 @@ public final class BatchCursor
     }
 
     /**
-     * Hands the command to a program. The buffer ends where the command does, and is empty after the call, so that a
-     * handler that reads on fails at once.
+     * Passes the command to a handler. The buffer ends with the command, and is emptied after the call, so that a
+     * handler that reads beyond it fails immediately.
      */
     public void handTo(final CommandHandler handler, final long timeNs)
     {

@@ -21,8 +21,8 @@ public interface EntryReader
     }
 
     /**
-     * A sequence, at least 1, below which no command can be read. It is needed when nothing behind the truncated slots
-     * is decided yet: else the first entry that is left says where the commands begin.
+     * A sequence, at least 1, below which no command can be read. It is needed only while no slot after the truncated
+     * ones is decided; otherwise the first remaining entry shows where the commands start.
      */
     default long firstSequenceKept()
     {
@@ -30,11 +30,11 @@ public interface EntryReader
     }
 
     /**
-     * Lets go of files that are truncated: they take room on the disk as long as this reader has them mapped. To be
-     * called when there is nothing to read, because reading on does the same.
+     * Unmaps truncated files, which use disk space as long as this reader maps them. Call this when there is nothing to
+     * read; reading further has the same effect.
      */
     default void releaseTruncated()
     {
-        // Only a log in files has some.
+        // Only a file-based log has any.
     }
 }

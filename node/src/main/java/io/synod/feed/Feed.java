@@ -7,7 +7,7 @@ import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SubscriptionCredit;
 
 /**
- * A subscription of a client, on the member that serves it. Sends decided commands in parts, as far as there is room.
+ * A client's subscription, on the member that serves it. It sends decided commands in parts, as back pressure allows.
  */
 final class Feed
 {
@@ -19,7 +19,7 @@ final class Feed
     private int partOffset;
     private long toldNs;
     private final boolean hasCredit;
-    /** As {@link SubscriptionCredit} counts. */
+    /** In {@link SubscriptionCredit} bytes. */
     private long spent;
     private long byteLimit;
 
@@ -49,7 +49,7 @@ final class Feed
         byteLimit = Math.max(byteLimit, newByteLimit);
     }
 
-    /** Sends up to {@code partLimit} parts. After {@code heartbeatNs} without commands it sends a sign of life. */
+    /** Sends up to {@code partLimit} parts. After {@code heartbeatNs} without commands it sends a heartbeat. */
     int work(final long decidedThrough, final int partLimit, final long nowNs, final long heartbeatNs)
     {
         int sent = 0;
@@ -70,7 +70,7 @@ final class Feed
                 cursor.moveTo(entry.nextSequence());
             }
         }
-        // Silence without credit makes a client whose Credit was lost subscribe again.
+        // No heartbeat without credit, so that a client whose Credit was lost times out and subscribes again.
         if (sent == 0 && spent < byteLimit && !isTruncated() && isHeartbeatDue(nowNs, heartbeatNs) &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
@@ -81,7 +81,7 @@ final class Feed
         return sent;
     }
 
-    /** Those that share a stream are due together, so that they share datagrams and wake their client once. */
+    /** Feeds that share a stream align their heartbeats, so that they share datagrams and wake their client once. */
     private boolean isHeartbeatDue(final long nowNs, final long heartbeatNs)
     {
         return hasCredit ?
@@ -94,7 +94,7 @@ final class Feed
         return cursor.isTruncated();
     }
 
-    /** Tells the client that no more will be sent, and where the log begins. */
+    /** Notifies the client that the subscription has ended, and where the log starts. */
     boolean sendTruncated()
     {
         return outbox.sendFeedState(subscriptionId, cursor.firstSequence(), Refusals.TRUNCATED);

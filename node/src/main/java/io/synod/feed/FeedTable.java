@@ -8,18 +8,15 @@ import io.synod.transport.client.CommandsOutbox;
 import io.synod.transport.client.Refusals;
 
 /**
- * All subscriptions of a member's clients. Each has a cursor of its own, so a client that does not read holds up no
- * other. One thread; no sockets and no clock.
+ * All subscriptions of a member's clients. Each has a separate cursor, so a client that does not read delays no other.
+ * Single-threaded, with no sockets and no clock.
  */
 public final class FeedTable
 {
     /** Parts that one subscription may send before the next one is served. */
     private static final int PARTS_PER_TURN = 16;
 
-    /**
-     * Limit for one client. More than one, because a client that subscribes again after a loss closes the first one
-     * later.
-     */
+    /** The limit per client. It is above one, because a client that resubscribes closes its old subscription later. */
     static final int FEEDS_PER_CLIENT = 16;
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -48,7 +45,7 @@ public final class FeedTable
     }
 
     /**
-     * Sends up to {@code maxPartLength} bytes of an entry at once, and a sign of life to a client that has had no
+     * Sends up to {@code maxPartLength} bytes of an entry per message, and a heartbeat to a client that has had no
      * commands for {@code heartbeatNs}.
      */
     public FeedTable(final EntryReader reader, final int maxPartLength, final long heartbeatNs)
@@ -94,7 +91,7 @@ public final class FeedTable
         }
         if (feed == null && client.feeds.size() == FEEDS_PER_CLIENT)
         {
-            // If there is no room for the refusal, the client notices the silence.
+            // If the rejection is back-pressured, the client times out.
             refused++;
             client.outbox.sendFeedState(subscriptionId, fromSequence, Refusals.SUBSCRIPTION_LIMIT);
             return;
@@ -180,8 +177,8 @@ public final class FeedTable
     }
 
     /**
-     * Tells a client that a subscription ends because its next command is truncated. The first time at once, then after
-     * a pause: clients of older releases subscribe again without one.
+     * Notifies a client that a subscription ends because its next command is truncated. Repeats are rate-limited,
+     * because clients of older releases resubscribe immediately.
      */
     private boolean tellTruncated(final OfClient client, final Feed feed, final long nowNs)
     {

@@ -52,7 +52,7 @@ public final class LogCursor
             {
                 if (nextSlot >= reader.firstSlotKept())
                 {
-                    // Damaged: the member fetches it from another one.
+                    // The entry is damaged, and the member will fetch it from a peer.
                     return false;
                 }
                 nextSlot = locate(decidedThrough);
@@ -90,7 +90,7 @@ public final class LogCursor
         return firstSequence;
     }
 
-    /** Moves before another command, which is in the entry read last or directly behind it. */
+    /** Moves before another command, which is in the last entry read, or directly follows it. */
     public void moveTo(final long sequence)
     {
         nextSequence = sequence;

@@ -11,13 +11,13 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
 /**
- * Events for JDK Flight Recorder, beside those of the JVM: what has happened to a member when it was slow. Does nothing
+ * Events for JDK Flight Recorder, which show next to the JVM's what a member was doing when it was slow. Does nothing
  * in a Java runtime without the module {@code jdk.jfr}.
  */
 @SuppressWarnings("UnusedVariable") // Flight Recorder reads them.
 public final class FlightEvents
 {
-    /** A force of the disk that takes this long is an event. */
+    /** An fsync that takes this long is recorded. */
     public static final long SLOW_FORCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final boolean IS_THERE = ModuleLayer.boot().findModule("jdk.jfr").isPresent();
@@ -26,7 +26,7 @@ public final class FlightEvents
     {
     }
 
-    /** The leader has changed, in the words of the log. */
+    /** Records a leader change, with the text that was logged. */
     public static void leaderChanged(final int memberId, final String what)
     {
         if (IS_THERE)
@@ -38,7 +38,7 @@ public final class FlightEvents
         }
     }
 
-    /** The replica's thread or its disk stands still. */
+    /** Records a stall of the replica thread or its disk. */
     public static void stalled(final String cause)
     {
         if (IS_THERE)
@@ -49,7 +49,7 @@ public final class FlightEvents
         }
     }
 
-    /** The journal was forced to the disk. */
+    /** Records an fsync of the journal, if it was slow. */
     public static void forced(final long ns)
     {
         if (IS_THERE && ns >= SLOW_FORCE_NS)

@@ -3,7 +3,7 @@ package io.synod.handle;
 
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Runs a closing action once, also if several threads call it. */
+/** Runs a closing action once, even if several threads call it. */
 public final class CloseOnce
 {
     private final ReentrantLock lock = new ReentrantLock();

@@ -12,8 +12,8 @@ public final class Closing
     }
 
     /**
-     * Closes all that are not null, in this order, whatever they throw: errors too, unlike CloseHelper. Then throws
-     * what came first.
+     * Closes all non-null parts in order, even if some throw. Unlike CloseHelper, it also catches errors. It then
+     * rethrows the first failure.
      */
     public static void closeAll(final AutoCloseable... parts)
     {

@@ -10,10 +10,10 @@ public interface Handle extends AutoCloseable
      */
     boolean isHandling();
 
-    /** Begins what {@link #close} would wait for. Many handles that are closed one after the other then wait once. */
+    /** Starts the work that {@link #close} would wait for, so that many handles closed in turn share one wait. */
     default void prepareClose()
     {
-        // Few have to wait.
+        // Most handles have nothing to wait for.
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class Interrupts
         }
         catch (final OutOfMemoryError ex)
         {
-            // Resources must be released even if there is no room for another thread.
+            // Resources must be released even if no thread can be created.
             action.run();
             return;
         }

@@ -41,7 +41,7 @@ public final class UseLock
      */
     private Thread owner;
     private boolean isClosing;
-    /** Set by the first thread that calls {@link #close} outside a use. A thread that polls cannot starve it. */
+    /** Set by the first thread that calls {@link #close} outside a use, so that a polling thread cannot starve it. */
     private final AtomicBoolean isCloseWanted = new AtomicBoolean();
 
     /** Begins a use. Returns false if it is closed, or in use by any thread, this one included. */
@@ -99,7 +99,7 @@ public final class UseLock
         return owner == Thread.currentThread();
     }
 
-    /** Whether it was closed during the present use, whose end then closes it. Only for the thread that uses it. */
+    /** Whether it was closed during the current use, whose end completes the close. Only for the using thread. */
     public boolean isClosing()
     {
         return isClosing;

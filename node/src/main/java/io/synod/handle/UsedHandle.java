@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.handle;
 
-/** A handle that one thread at a time uses. If it is closed meanwhile, it lets go when that use ends. */
+/** A handle that one thread at a time uses. If it is closed during a use, it is released when that use ends. */
 public abstract class UsedHandle implements Handle
 {
     protected final UseLock use = new UseLock();
@@ -26,7 +26,9 @@ public abstract class UsedHandle implements Handle
         }
     }
 
-    /** Calls {@link #letGo}. An interrupted thread, too, ends its session and saves its position. */
+    /**
+     * Calls {@link #letGo} with the interrupt flag cleared, so that it still ends its session and saves its position.
+     */
     protected final void release()
     {
         final boolean wasInterrupted = Thread.interrupted();

@@ -24,13 +24,13 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.StateDigests;
 
 /**
- * The thread of a state machine: applies decided commands, passes on replies, and compares the state with that of other
- * members. Commands that take microseconds can also be applied by the replica's thread: the two take turns.
+ * The agent of a state machine: applies decided commands, passes on replies, and compares the state with other
+ * members'. The replica thread may also apply commands that take microseconds; the two threads take turns.
  */
 public final class ApplierAgent implements Agent
 {
     private static final int ENTRY_LIMIT = 64;
-    /** Entries that the replica's thread applies at once. */
+    /** The most entries that the replica thread applies in one turn. */
     private static final int MAX_SHORT = 4;
     private static final int WINDOW = StateDigests.MAX_DIGESTS;
     private static final long QUIET_NS = 200_000_000L;
@@ -62,13 +62,13 @@ public final class ApplierAgent implements Agent
     private boolean hasNewDigests;
 
     /**
-     * Has applied nothing.
+     * Creates an agent that has applied nothing.
      *
-     * @param mailbox        to the replica's thread.
-     * @param decidedThrough last slot that this thread may read.
-     * @param onApplied      gets the last sequence that the machine has.
-     * @param divergences    makes the exception for states that differ.
-     * @param skips          commands that the machine does not get.
+     * @param mailbox        shared with the replica thread.
+     * @param decidedThrough the last slot that this thread may read.
+     * @param onApplied      gets the last applied sequence.
+     * @param divergences    creates the exception for states that differ.
+     * @param skips          the commands that are withheld from the machine.
      */
     public ApplierAgent(
         final EntryReader reader,
@@ -134,14 +134,14 @@ public final class ApplierAgent implements Agent
         }
     }
 
-    /** An interrupt that the machine leaves behind would end this thread, which may be the replica's. */
+    /** Clears an interrupt left by the machine, which would stop this thread. That may be the replica thread. */
     private void endTurn()
     {
         Thread.interrupted();
         turn.unlock();
     }
 
-    /** Digests before the snapshot are not known, and are told by nobody. */
+    /** Digests from before the snapshot are unknown, so they are not sent. */
     private void onRestored()
     {
         toldSequence = Math.max(toldSequence, history.restoredThrough());
@@ -153,7 +153,7 @@ public final class ApplierAgent implements Agent
     {
         if (!turn.tryLock())
         {
-            // That takes microseconds. This thread must not go to sleep meanwhile.
+            // The replica thread's turn takes microseconds, so this thread must not go to sleep.
             YieldingIdleStrategy.INSTANCE.idle();
             return 1;
         }
@@ -161,7 +161,7 @@ public final class ApplierAgent implements Agent
         {
             if (!isReady)
             {
-                // The replica's thread has met an exception, which ends the node.
+                // The replica thread's turn has ended with an exception, which stops the node.
                 return 0;
             }
             isReady = false;
@@ -177,7 +177,7 @@ public final class ApplierAgent implements Agent
 
     private int step()
     {
-        // Read this before the orders for snapshots: one behind a slot comes before later slots are decided.
+        // Read this before the snapshot requests: a request for a slot is made before later slots are decided.
         final long decided = decidedThrough.getAsLong();
         final long before = history.lastSequence();
         final boolean mayApply = snapshots.begin();
@@ -187,7 +187,7 @@ public final class ApplierAgent implements Agent
             reader.releaseTruncated();
             applied = mayApply && mailbox.limit().reclaim() ? 1 : 0;
         }
-        // A query may take long.
+        // Wake it first, because a query may take long.
         mailbox.wakeReplica();
         applied += mayApply ? queries.work() : 0;
         snapshots.end();
@@ -221,7 +221,7 @@ public final class ApplierAgent implements Agent
         return isChanged;
     }
 
-    /** Applies what is short on the replica's thread, which need not wake this one if it returns true. */
+    /** Applies short commands on the replica thread. Returns true if the applier thread need not be woken. */
     private boolean applyShort(final long decided)
     {
         if (!turn.tryLock())
@@ -244,7 +244,7 @@ public final class ApplierAgent implements Agent
             mailbox.onReplica(false);
             mailbox.snapshots().onApplied(applier.appliedThrough());
             onApplied(before, decided);
-            // Whom this would wake is the caller, who looks for answers next.
+            // This only clears the flag: the caller is the replica thread, and polls for answers next.
             mailbox.wakeReplica();
             isReady = true;
             return applier.appliedThrough() >= decided && !queries.areWaiting();
@@ -271,8 +271,8 @@ public final class ApplierAgent implements Agent
         {
             window[i] = history.digest(through - count + 1 + i);
         }
-        // Digests that are no longer kept are not sent. This happens while many commands are applied at a start; others
-        // do not keep them either.
+        // Skip digests that are no longer retained. That happens during a long replay at startup, and the peers no
+        // longer have them either.
         if (!history.has(through - count + 1) || mailbox.putDigests(scratch, through, window, count))
         {
             toldSequence = through;

@@ -18,11 +18,13 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * Passes messages between the applier's thread and the replica's: two ring buffers and two volatile fields, each with
- * one writer. While the replica's thread applies short commands, it stands in for the applier's, and their replies go
- * past the ring. If there is no room for a reply, it waits here, and no further command is applied. Digests without
- * room are dropped, because later ones do as well. A ring takes no message above an eighth of its length, so long
- * replies have a queue beside it.
+ * Passes messages between the applier thread and the replica thread, through ring buffers and volatile fields that each
+ * have one writer. While the replica thread applies short commands, it takes the applier's role, and their replies
+ * bypass the ring.
+ * <p>
+ * A reply that does not fit waits here, and no further command is applied. Digests that do not fit are dropped, because
+ * later ones serve as well. A ring accepts no message above an eighth of its length, so long replies use a separate
+ * queue.
  */
 public final class ApplierMailbox implements ReplySink
 {
@@ -42,15 +44,15 @@ public final class ApplierMailbox implements ReplySink
     /** Added to the type of a message whose answer is the next one of {@link #longReply}. */
     static final int LONG = 16;
 
-    /** To the applier, beside digests, whose type is one more than the id of the member that they are from. */
+    /** Message types to the applier. The type of a digest message is the sender's member id plus one. */
     static final int TAKEN = 100;
     static final int ASKED = 101;
 
     /**
-     * Bytes of the rings: powers of two.
+     * The ring sizes in bytes, which are powers of two.
      *
-     * @param toApplier for digests of peers, and what clients say of answers.
-     * @param answer    the longest one that goes into the ring.
+     * @param toApplier for peers' digests, and clients' confirmations of and requests for answers.
+     * @param answer    the longest answer that goes into the ring.
      */
     public record Lengths(int toReplica, int toApplier, int queries, int answer)
     {
@@ -74,31 +76,31 @@ public final class ApplierMailbox implements ReplySink
     private final Consumer<Throwable> reports;
     private final HostedMailbox snapshots;
     private final ShownTables tables = new ShownTables();
-    /** Set before there are threads. */
+    /** Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
-    /** Takes a message on the replica's thread. */
+    /** Handles a message on the replica thread. */
     private ControlledMessageHandler host = (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
-    /** Whether the replica's thread applies commands now. */
+    /** Whether the replica thread is applying commands. */
     private boolean isOnReplica;
     private final HostedLimit limit = new HostedLimit(this::report);
     private final Sleeper applier;
     private final Sleeper replica;
-    /** Whether there are answers of which the replica's thread was not told. */
+    /** Whether there are messages for which the replica thread has not been woken. */
     private boolean hasNews;
-    /** Type and length of the message in {@code waiting} that waits for room in the ring; 0 if none waits. */
+    /** The type and length of the message in {@code waiting}, which did not fit into the ring; 0 if there is none. */
     private int waitingType;
     private int waitingLength;
-    /** A long answer that waits for room in its queue before the message does; else null. */
+    /** A long answer that must enter its queue before its message enters the ring; otherwise null. */
     private DirectBuffer waitingReply;
     private volatile long awaitedTimeNs = NEVER;
     private volatile long repliedFrom = NEVER;
     private volatile int memberCount = 1;
 
     /**
-     * Starts empty.
+     * Creates an empty mailbox.
      *
      * @param reports takes errors that do not stop the member.
-     * @param replica the replica's thread.
+     * @param replica the replica thread.
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica)
     {
@@ -106,9 +108,9 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /**
-     * As above.
+     * Creates a mailbox with other ring sizes.
      *
-     * @param lengths of the rings: with short ones, answers have to wait.
+     * @param lengths small rings make answers wait.
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica, final Lengths lengths)
     {
@@ -157,27 +159,19 @@ public final class ApplierMailbox implements ReplySink
         return isSmall;
     }
 
-    /**
-     * Passes snapshots of the state machine.
-     *
-     * @return for both threads.
-     */
+    /** The mailbox for the state machine's snapshots. Both threads use it. */
     public HostedMailbox snapshots()
     {
         return snapshots;
     }
 
-    /** What people see of the state machine. */
+    /** The state machine's tables for the status page. */
     public ShownTables tables()
     {
         return tables;
     }
 
-    /**
-     * The applier's thread, which sleeps while there is nothing to apply and no query.
-     *
-     * @return for both threads.
-     */
+    /** The applier thread, which sleeps while there are no commands or queries. Both threads use it. */
     public Sleeper applier()
     {
         return applier;
@@ -206,7 +200,7 @@ public final class ApplierMailbox implements ReplySink
         return limit;
     }
 
-    // Called by the applier's thread, or by whoever applies commands in its place.
+    // Called by the thread that is applying commands.
 
     @Override
     public boolean makeRoom()
@@ -214,7 +208,7 @@ public final class ApplierMailbox implements ReplySink
         return waitingLength == 0 || isOnReplica && trySend() || pass();
     }
 
-    /** Says which thread applies commands. Call this while it has the turn. */
+    /** Records which thread is applying commands. Call this only during that thread's turn. */
     void onReplica(final boolean isThere)
     {
         isOnReplica = isThere;
@@ -245,7 +239,7 @@ public final class ApplierMailbox implements ReplySink
         return waitingLength == 0;
     }
 
-    /** Passes an answer on, or lets it wait. Call this only if there is room. */
+    /** Passes an answer on, or holds it if the ring is full. Call this only after {@link #makeRoom} succeeded. */
     private void put(
         final int type,
         final long first,
@@ -276,14 +270,16 @@ public final class ApplierMailbox implements ReplySink
             waitingType = type + LONG;
             waitingLength = HEADER_LENGTH;
         }
-        // Else the next makeRoom sends it: no code of the transport runs inside a call of the machine.
+        // On the replica thread the next makeRoom sends it, so that no transport code runs inside the machine.
         if (!isOnReplica)
         {
             pass();
         }
     }
 
-    /** Call this behind a step: waking the replica's thread for each answer would cost more than the answers. */
+    /**
+     * Call this after an iteration, because waking the replica thread for each answer would cost more than the answers.
+     */
     void wakeReplica()
     {
         if (hasNews)
@@ -345,7 +341,7 @@ public final class ApplierMailbox implements ReplySink
     {
         if (timeNs != awaitedTimeNs)
         {
-            // A sleeping replica has set its alarm by the old deadline.
+            // A sleeping replica has set its timer for the old deadline.
             hasNews |= timeNs < awaitedTimeNs;
             awaitedTimeNs = timeNs;
         }
@@ -357,13 +353,13 @@ public final class ApplierMailbox implements ReplySink
         reports.accept(problem);
     }
 
-    /** Hands over queries until one may not be answered yet. */
+    /** Delivers queries until the handler declines one. */
     int readQueries(final ControlledMessageHandler handler)
     {
         return queries.controlledRead(handler);
     }
 
-    /** Passes on what the machine answers to a query. Call this only if {@link #makeRoom}. */
+    /** Passes on the answer to a query. Call this only after {@link #makeRoom} succeeded. */
     void putReply(
         final long connectionId,
         final long nonce,
@@ -375,7 +371,7 @@ public final class ApplierMailbox implements ReplySink
         put(ANSWERED, connectionId, nonce, result, buffer, offset, length);
     }
 
-    /** Members whose states are compared. */
+    /** The number of members whose states are compared. */
     int memberCount()
     {
         return memberCount;
@@ -395,10 +391,10 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /**
-     * Applies what is decided, if that takes microseconds.
+     * Applies decided commands, if that takes only microseconds.
      *
-     * @param decided last slot that is decided.
-     * @return false if something is left for the applier's thread.
+     * @param decided the last decided slot.
+     * @return false if work is left for the applier thread.
      */
     boolean applyShort(final long decided)
     {
@@ -415,21 +411,21 @@ public final class ApplierMailbox implements ReplySink
         return !toReplica.isEmpty();
     }
 
-    /** The answer that belongs to a {@link #LONG} message. It is not changed any more. */
+    /** The answer that belongs to a {@link #LONG} message. It is never modified. */
     DirectBuffer longReply()
     {
         return longReplies.peek();
     }
 
-    /** Call this when the message of {@link #longReply} is taken. */
+    /** Call this when the message of {@link #longReply} has been consumed. */
     void removeLongReply()
     {
         longReplies.remove();
-        // It may have waited for room.
+        // The applier may be waiting for space in the queue.
         applier.wake();
     }
 
-    /** Whether an answer is that of {@link #longReply}, and not in the ring, which is written anew. */
+    /** Whether an answer of this length comes from {@link #longReply}, and not from the ring, which is overwritten. */
     boolean isLong(final int replyLength)
     {
         return replyLength > maxInRing;
@@ -452,16 +448,16 @@ public final class ApplierMailbox implements ReplySink
         toApplier.write(from + 1, peers, 0, 8 + 8 * count);
     }
 
-    /** False if there is no room now. */
+    /** Returns false if the ring is full. */
     boolean putQuery(final DirectBuffer query)
     {
         return queries.write(1, query, 0, query.capacity());
     }
 
     /**
-     * A client has the answers up to a request. It says so again.
+     * A client has the answers up to a request. The message may be dropped, because the client repeats it.
      *
-     * @param requestId the last of them.
+     * @param requestId inclusive.
      */
     public void putTaken(final long sessionId, final long requestId)
     {
@@ -469,9 +465,9 @@ public final class ApplierMailbox implements ReplySink
     }
 
     /**
-     * A client lacks the answers from a request on. It says so again.
+     * A client lacks the answers from a request on. The message may be dropped, because the client repeats it.
      *
-     * @param requestId the first of them.
+     * @param requestId the first missing one.
      */
     public void putAsked(final long sessionId, final long requestId)
     {

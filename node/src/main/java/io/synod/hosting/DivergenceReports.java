@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.hosting;
 
-/** Makes the exception for members whose states differ. */
+/** Creates the exception for members whose states differ. */
 @FunctionalInterface
 public interface DivergenceReports
 {
     /**
-     * Makes an exception.
+     * Creates an exception.
      *
-     * @param memberId of the member whose state differs from that of most.
-     * @param sequence of the first command after which the states are known to differ.
+     * @param memberId the member whose state differs from the majority's.
+     * @param sequence the first command after which the states are known to differ.
      */
     RuntimeException report(int memberId, long sequence, String effect);
 }

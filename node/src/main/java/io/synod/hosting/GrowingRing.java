@@ -19,7 +19,7 @@ final class GrowingRing
 {
     private static final int GROWTH = 4;
 
-    /** Agrona's rings take messages of up to this part of their capacity. */
+    /** Agrona's rings accept messages of up to their capacity divided by this. */
     private static final int MESSAGE_PART = 8;
 
     private static final class Part

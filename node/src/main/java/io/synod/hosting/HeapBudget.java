@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.StateLimit;
 
 /**
- * Adds up the heap that the state machines of a node's logs use, and tells each what the others take. Only leaders act
- * on it, before a command is in the log, so members with different totals still agree on each command. It also
- * limits the number of replicas, each of which needs some heap whatever its state. Thread-safe.
+ * Sums the heap that the state machines of a node's logs use, and reports the others' usage to each. Only leaders act
+ * on it, before a command is in the log, so members with different totals still agree on each command. It also limits
+ * the number of replicas, each of which needs some heap regardless of its state. Thread-safe.
  */
 public final class HeapBudget
 {

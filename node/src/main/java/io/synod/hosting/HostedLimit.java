@@ -18,7 +18,7 @@ import io.synod.server.RightsCheck;
 public final class HostedLimit implements RightsCheck.Authorizer
 {
     private final Consumer<Throwable> reports;
-    /** Ends with the request that the limit is asked about, so that it cannot read the next one. */
+    /** Ends with the request being checked, so that the limit cannot read the next one. */
     private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
     /** Null if there is no machine, or it has no limit. */
     private StateLimit limit;

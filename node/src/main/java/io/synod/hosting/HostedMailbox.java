@@ -7,7 +7,7 @@ import io.synod.machine.HostedState;
 import io.synod.retention.HostedSnapshots;
 import io.synod.transport.aeron.Sleeper;
 
-/** Passes snapshots of the hosted state machine from its thread to the replica's, and the orders for them back. */
+/** Passes the state machine's snapshots from its thread to the replica thread, and snapshot requests back. */
 public final class HostedMailbox implements HostedSnapshots
 {
     /** No snapshot is wanted. */
@@ -85,7 +85,7 @@ public final class HostedMailbox implements HostedSnapshots
 
     // Called by the applier's thread.
 
-    /** The slot behind which a snapshot is wanted, or {@link #NONE}. */
+    /** The slot at which a snapshot is wanted, or {@link #NONE}. */
     long wantedSlot()
     {
         return wantedSlot;

@@ -36,8 +36,8 @@ public final class MachineHost
     private final long[] digests = new long[StateDigests.MAX_DIGESTS];
     private final ControlledMessageHandler onMessage = this::onMessage;
     /**
-     * First command whose reply this member may send. Earlier ones were decided before it started, and an earlier
-     * leader has sent their replies.
+     * The first command whose reply this member may send. Earlier ones were decided before it started, and an earlier
+     * leader sent their replies.
      */
     private final long firstReplied;
     private final PendingQueries queries;
@@ -47,9 +47,9 @@ public final class MachineHost
     private long tickedSlot;
 
     /**
-     * Has nothing to do yet.
+     * Creates an idle host.
      *
-     * @param mailbox to the machine's thread.
+     * @param mailbox shared with the applier thread.
      * @param clock   the same as the replica's.
      */
     public MachineHost(
@@ -75,10 +75,10 @@ public final class MachineHost
     }
 
     /**
-     * Asks the machine. The answer goes to {@link ClientService#onMachineAnswer}.
+     * Submits a query. The answer goes to {@link ClientService#onMachineAnswer}.
      *
-     * @param leastSequence last command that the state must have at least, or a code of {@code MachineReplies}.
-     * @param text          copied.
+     * @param leastSequence the sequence that the state must include, or a code of {@code MachineReplies}.
+     * @param text          the query, which is copied.
      */
     public void ask(
         final long connectionId,
@@ -92,16 +92,16 @@ public final class MachineHost
     }
 
     /**
-     * Hands on the queries whose slot is known. Call this after the replica has worked.
+     * Passes on the queries whose slot is known. Call this after the replica's iteration.
      *
-     * @return number of queries that the machine's thread has got since the last call.
+     * @return the number of queries passed to the applier since the last call.
      */
     public int passQueries(final long nowNs)
     {
         return queries.work(nowNs);
     }
 
-    /** Takes digests of a peer. */
+    /** Handles a peer's digests. */
     public void onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         adapter.onFrame(buffer, offset, length);
@@ -113,7 +113,7 @@ public final class MachineHost
         mailbox.replyFrom(role == Role.LEADER ? firstReplied : ApplierMailbox.NEVER);
     }
 
-    /** Sends what the machine has answered, and has timers called that are due. Call this before the replica works. */
+    /** Sends the machine's answers, and proposes a tick if a timer is due. Call this before the replica's iteration. */
     public int work(final long nowNs)
     {
         tellMembers();
@@ -128,7 +128,7 @@ public final class MachineHost
         return workCount;
     }
 
-    /** For how long this host needs no step unless the applier wakes it, as in {@link Replica#restNs}. */
+    /** How long this host can go without an iteration unless the applier wakes it, as in {@link Replica#restNs}. */
     public long restNs()
     {
         if (queries.isWaiting() || mailbox.hasMessagesToReplica())
@@ -141,10 +141,10 @@ public final class MachineHost
     }
 
     /**
-     * Has the machine apply what is decided on this thread, if that takes microseconds. Call this before the clients
-     * are told what is decided: then they hear that and the machine's answers at once.
+     * Applies decided commands on this thread, if that takes only microseconds. Call this before acknowledgements are
+     * sent, so that clients get them together with the answers.
      *
-     * @return false if the applier's thread must be woken.
+     * @return false if the applier thread must be woken.
      */
     public boolean applyShort()
     {
@@ -153,7 +153,7 @@ public final class MachineHost
         return isApplied;
     }
 
-    /** States are compared with those of all members of today. */
+    /** Updates the member count, because digests are compared among the current members. */
     private void tellMembers()
     {
         if (group.epoch() != toldEpoch)
@@ -193,7 +193,7 @@ public final class MachineHost
         final long peers = group.peersOf(memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            // If there is no room the digests are lost, which does no harm: later ones follow.
+            // Under back pressure the digests are dropped, which is harmless because later ones follow.
             encoder.sendStateDigest(peer, lastSequence, digests, 0, count);
         }
         return ControlledMessageHandler.Action.CONTINUE;
@@ -210,7 +210,7 @@ public final class MachineHost
         service.onMachineAnswer(connectionId, nonce, result, answer, offset, length);
     }
 
-    /** False if the client has no room for it: then it comes again. */
+    /** Returns false if the client's queue is full, and the answer is then delivered again. */
     private boolean onAnswer(
         final int type,
         final DirectBuffer header,

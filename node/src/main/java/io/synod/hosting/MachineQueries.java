@@ -15,23 +15,24 @@ import io.synod.machine.Applier;
 import io.synod.machine.MachineQuery;
 import io.synod.transport.client.MachineReplies;
 
-/** The applier thread's part of queries: asks the state machine when it has applied enough of the log. */
+/** The applier thread's part of queries: runs each one once the state machine has applied enough of the log. */
 final class MachineQueries
 {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
-    /** A client asks again after half a second, perhaps another member. */
+    /** How long a query may be deferred. Its client retries after half a second, perhaps on another member. */
     private static final long PATIENCE_NS = 300_000_000L;
     /**
-     * Between two rounds of those that wait, however much the state changes. The thread spins meanwhile, so named logs,
-     * which share one and may wait for each other, pause only for as long as the last round took.
+     * The minimum pause between two rounds of deferred queries, however much the state changes. The thread spins
+     * meanwhile. Named logs share one thread and may wait for each other, so they pause only for as long as the last
+     * round took.
      */
     private static final long INTERVAL_NS = 500_000L;
 
-    /** Of all queries that wait. With more, queries are answered as things are. */
+    /** The total size of deferred queries. Beyond it, queries are answered from the current state. */
     private static final long MAX_BYTES = 4 << 20;
 
-    /** A query that waits for a change of the state. */
+    /** A query that is deferred until the state changes. */
     private record Waiting(long connectionId, long nonce, DirectBuffer text, long sinceNs)
     {
     }
@@ -59,13 +60,13 @@ final class MachineQueries
         this.machine = machine;
     }
 
-    /** Call this only when commands may be applied: a snapshot that is being written may share things with answers. */
+    /** Call this only when commands may be applied, because queries may touch the state that a snapshot is writing. */
     int work()
     {
         return mailbox.readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
     }
 
-    /** Whether a change of the state may be news for somebody. */
+    /** Whether any query is deferred. */
     boolean areWaiting()
     {
         return !waiting.isEmpty();
@@ -91,7 +92,7 @@ final class MachineQueries
         return ControlledMessageHandler.Action.CONTINUE;
     }
 
-    /** Asks those again that wait for a change, if there is one, or if they have waited long enough. */
+    /** Reruns the deferred queries if the state has changed, and those that have waited long enough. */
     private int askAgain()
     {
         final long nowNs = clock.nanoTime();
@@ -103,7 +104,7 @@ final class MachineQueries
         askedThrough = applier.appliedThrough();
         final int before = waiting.size();
         waiting.removeIf(query -> tryAnswer(query, isChanged, nowNs));
-        // Many queries must not keep the machine from its commands.
+        // Many queries must not starve the commands.
         final long endNs = clock.nanoTime();
         nextNs = endNs + Math.max(mailbox.isSmall() ? 0 : INTERVAL_NS, endNs - nowNs);
         return before - waiting.size();
@@ -118,7 +119,7 @@ final class MachineQueries
         }
         if (!mailbox.makeRoom())
         {
-            // For this one it is still to come.
+            // This query has not seen the change, so force another round.
             askedThrough = Long.MIN_VALUE;
             return false;
         }
@@ -128,7 +129,7 @@ final class MachineQueries
         return hasEnded;
     }
 
-    /** Returns false if the query waits for a change. */
+    /** Returns false if the query was deferred. */
     private boolean ask(
         final long newConnectionId,
         final long newNonce,

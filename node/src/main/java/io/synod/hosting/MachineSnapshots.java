@@ -11,10 +11,10 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 
-/** The applier thread's part of snapshots: takes one when the replica's thread asks, and restores one at a start. */
+/** The applier thread's part of snapshots: takes one when the replica thread asks, and restores one at startup. */
 record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mailbox, Consumer<Throwable> reports)
 {
-    /** Makes the machine go on behind the newest snapshot that can be read. Returns false if there is none. */
+    /** Restores the newest readable snapshot that is ahead of the machine. Returns false if there is none. */
     boolean restoreNewest()
     {
         for (final SnapshotInfo info : store.list())
@@ -50,7 +50,7 @@ record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mail
     }
 
     /**
-     * Restores a snapshot of a peer if one has come, and prepares for one of this machine if it is wanted.
+     * Restores a peer's snapshot if one has arrived, and prepares to take a snapshot if one is wanted.
      *
      * @return false if no command may be applied now.
      */
@@ -72,7 +72,7 @@ record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mail
         return applier.isStateWhole();
     }
 
-    /** Takes the snapshot if the machine is where it is wanted. */
+    /** Takes the wanted snapshot, if the machine has reached its slot. */
     void end()
     {
         mailbox.onApplied(applier.appliedThrough());

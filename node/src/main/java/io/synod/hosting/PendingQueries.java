@@ -16,17 +16,17 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * Queries to the state machine that wait for the slot up to which it must have applied the log. Runs on the replica's
- * thread. Those that wait for a command to come cost nothing until it is decided.
+ * Holds queries until it is known up to which slot the state machine must have applied the log for them. Runs on the
+ * replica thread. A query that waits for a future command costs nothing until that is decided.
  */
 final class PendingQueries
 {
-    /** Of all queries that wait. */
+    /** The total size of waiting queries. */
     private static final int MAX_BYTES = 16 << 20;
-    /** Of all answers that are held back. */
+    /** The total size of answers that are held back. */
     private static final int MAX_HELD_BYTES = 4 << 20;
 
-    /** How many queries are kept to be used again, unless they were long. */
+    /** How many query objects are kept for reuse. Large ones are not kept. */
     private static final int MAX_SPARE = 1 << 12;
 
     private static final long SWEEP_INTERVAL_NS = 1_000_000_000L;
@@ -37,12 +37,12 @@ final class PendingQueries
     private final QueryReplySink sink;
     private final NanoClock clock;
     private final LongHashSet known = new LongHashSet();
-    /** Linearizable ones that have just come, and those that wait until it is sure that this member led then. */
+    /** New linearizable queries, and those that wait for a quorum to confirm this member's leadership. */
     private final ArrayDeque<PendingQuery> latest = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> unconfirmed = new ArrayDeque<>();
-    /** Those that the machine was asked before that is sure. */
+    /** The queries that were passed to the machine before that confirmation. */
     private final Long2ObjectHashMap<PendingQuery> early = new Long2ObjectHashMap<>();
-    /** For commands that are not decided yet, the next one first. */
+    /** The queries for undecided commands, lowest sequence first. */
     private final PriorityQueue<PendingQuery> ahead =
         new PriorityQueue<>((left, right) -> Long.compare(left.leastSequence, right.leastSequence));
     private final ArrayDeque<PendingQuery> ready = new ArrayDeque<>();
@@ -53,9 +53,9 @@ final class PendingQueries
     private int passed;
 
     /**
-     * No query waits.
+     * Starts without queries.
      *
-     * @param mailbox to the applier's thread.
+     * @param mailbox shared with the applier thread.
      * @param clock   the same as the replica's.
      */
     PendingQueries(
@@ -80,9 +80,9 @@ final class PendingQueries
         final int offset,
         final int length)
     {
-        // Those for commands that do not exist yet may wait for long, and must leave room for the others.
+        // Queries for future commands may wait for a long time, so they must leave space for the others.
         final int most = leastSequence > replica.decidedSequence() ? MAX_BYTES / 2 : MAX_BYTES;
-        // A client asks again while the machine still thinks.
+        // Drop it if there is no space, or if it is a retry of a query that is still running.
         if (waitingBytes + PendingQuery.HEADER_LENGTH + length > most || !known.add(PendingQuery.key(connectionId,
             nonce)))
         {
@@ -107,8 +107,8 @@ final class PendingQueries
     }
 
     /**
-     * The machine has answered a query. The answer is sent now; or later, if it is not sure yet that this member led
-     * when the query came; or never, if it did not.
+     * Handles the machine's answer to a query. It is held back until this member's leadership at the query's arrival is
+     * confirmed, and is dropped if that fails.
      */
     void onAnswer(
         final long connectionId,
@@ -125,7 +125,7 @@ final class PendingQueries
             keep(query, result, buffer, offset, length);
             return;
         }
-        // Whoever asks this again wants to know anew.
+        // From now on a retry runs the query again.
         known.remove(key);
         if (query != null)
         {
@@ -143,7 +143,7 @@ final class PendingQueries
     {
         if (heldBytes + length > MAX_HELD_BYTES)
         {
-            // The machine is asked again when it is sure.
+            // Drop the answer, and run the query again after the confirmation.
             early.remove(query.key());
             query.isEarly = false;
         }
@@ -155,8 +155,8 @@ final class PendingQueries
     }
 
     /**
-     * Begins a round for the latest queries, unless a lease makes it needless, and asks the machine meanwhile. Call
-     * this before the replica works.
+     * Starts a leadership confirmation for the new linearizable queries, unless a lease covers them, and runs them in
+     * parallel with it. Call this before the replica's iteration.
      */
     int begin()
     {
@@ -165,7 +165,7 @@ final class PendingQueries
         {
             return 0;
         }
-        // This time is taken after they came.
+        // The lease is checked against a time after the queries arrived.
         final boolean isCovered = read > 0 && replica.reads().isCovered(clock.nanoTime());
         for (PendingQuery query = latest.poll(); query != null; query = latest.poll())
         {
@@ -200,9 +200,9 @@ final class PendingQueries
     }
 
     /**
-     * Hands on the queries whose slot is known. Call this after the replica has worked.
+     * Passes on the queries whose slot is known. Call this after the replica's iteration.
      *
-     * @return number of queries that the applier has got since the last call.
+     * @return the number of queries passed to the applier since the last call.
      */
     int work(final long nowNs)
     {
@@ -241,7 +241,7 @@ final class PendingQueries
         }
     }
 
-    /** It is sure now whether this member led when the query came. */
+    /** Called once it is known whether this member still led when the query arrived. */
     private void settle(final PendingQuery query)
     {
         final boolean isLed = isLed(query);
@@ -305,7 +305,7 @@ final class PendingQueries
         return isPut;
     }
 
-    /** The client has its answer, or asks again, or asks another member. */
+    /** Forgets a query. Its client has the answer, or will retry here or on another member. */
     private void drop(final PendingQuery query)
     {
         known.remove(query.key());

@@ -4,22 +4,22 @@ package io.synod.hosting;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A query of a client that waits in a member. It can be used again for another one. */
+/** A client's query that is waiting on a member. The object is reusable. */
 final class PendingQuery
 {
     /** Slot, connection and nonce come before the text. */
     static final int HEADER_LENGTH = 24;
 
     private static final int SPARE_LENGTH = 256;
-    /** Longer arrays for answers are not kept for other queries. */
+    /** Longer answer arrays are not kept for reuse. */
     private static final int SPARE_REPLY_LENGTH = 1 << 10;
 
-    /** As the applier gets it. */
+    /** The message that the applier gets. */
     final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     long leastSequence;
     long read;
     long ballot;
-    /** Whether the applier has it already, though it is not sure that this member led when it came. */
+    /** Whether the applier already has the query, although leadership is not confirmed yet. */
     boolean isEarly;
     boolean isLost;
     private byte[] array = new byte[SPARE_LENGTH];
@@ -42,7 +42,7 @@ final class PendingQuery
         isLost = false;
     }
 
-    /** Connection ids are random numbers. Should two queries ever have one key, the client asks the second again. */
+    /** Connection ids are random. If two queries ever collide, the second is dropped, and its client retries. */
     static long key(final long connectionId, final long nonce)
     {
         return connectionId + nonce;
@@ -63,7 +63,7 @@ final class PendingQuery
         return bytes.getLong(16);
     }
 
-    /** Keeps the answer until it may be sent. A long one is not copied: nobody changes its buffer any more. */
+    /** Keeps the answer until it may be sent. A long one is not copied, because its buffer is never modified. */
     void keep(
         final long newResult, final DirectBuffer buffer, final int offset, final int length, final boolean isLong)
     {
@@ -92,7 +92,7 @@ final class PendingQuery
         sink.onAnswer(connectionId(), nonce(), result, answer, 0, answer.capacity());
     }
 
-    /** Returns the length of the answer that it has kept. */
+    /** Discards the kept answer, and returns its length. */
     int forgetReply()
     {
         final int length = answer == null ? 0 : answer.capacity();
@@ -100,7 +100,7 @@ final class PendingQuery
         return length;
     }
 
-    /** Whether it is short enough to be kept for others. */
+    /** Whether its buffers are small enough to keep for reuse. */
     boolean isSpare()
     {
         return array.length == SPARE_LENGTH && replyArray.length <= SPARE_REPLY_LENGTH;

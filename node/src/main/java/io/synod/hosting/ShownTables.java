@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateTable;
 
-/** What the page shows of a state machine, made anew each second while somebody asks for it. */
+/** The state machine's tables for the status page, refreshed once a second while they are requested. */
 public final class ShownTables
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
@@ -16,7 +16,7 @@ public final class ShownTables
     private volatile List<StateTable> tables = List.of();
     private long madeNs = System.nanoTime() - INTERVAL_NS;
 
-    /** The newest ones, at once; empty if nobody has asked before. For any thread. */
+    /** Returns the newest tables without blocking; empty on the first call. For any thread. */
     public List<StateTable> get()
     {
         isWanted = true;

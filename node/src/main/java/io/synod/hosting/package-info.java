@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A state machine that a member hosts: what its thread and the replica's do for it, and tell each other. There are no
- * threads here: a member has one for {@link io.synod.hosting.ApplierAgent}, and the simulator has both sides in one.
+ * Links a member's replica with its state machine: the work of their two threads, and the messages between them. This
+ * package starts no threads. A member runs {@link io.synod.hosting.ApplierAgent} on one, and the simulator runs both
+ * sides on the same thread.
  *
  * <pre>
- *   the replica's thread                       the machine's
+ *   replica thread                                applier thread
  *   MachineHost ---&gt; PendingQueries               ApplierAgent ---&gt; MachineQueries, MachineSnapshots
  *            \---&gt; ApplierMailbox &lt;---/
  * </pre>

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 
 import io.synod.protocol.ConfigException;
 
-/** Reads where a server is to listen. */
+/** Parses the address on which a server listens. */
 public final class Addresses
 {
     private static final int MAX_PORT = 65_535;
@@ -15,9 +15,9 @@ public final class Addresses
     }
 
     /**
-     * Parses and resolves an address. The example goes into the message if the text has another form.
+     * Parses and resolves an address. The example appears in the error message for a malformed text.
      *
-     * @throws ConfigException if the text is no address and port, or the name is not known here.
+     * @throws ConfigException if the text is not an address with a port, or the host name cannot be resolved.
      */
     public static InetSocketAddress parse(final String option, final String text, final String example)
     {

@@ -109,7 +109,7 @@ final class ClusterState
         member.put("address", answer.address().endpoint());
         if (status == null)
         {
-            // The findings say why: they know more than this answer does.
+            // The findings explain why, because they have more information than this answer.
             member.put("why", "not responding");
             return member;
         }

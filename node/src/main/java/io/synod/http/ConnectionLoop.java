@@ -36,7 +36,7 @@ final class ConnectionLoop implements Runnable
     private final SelectionKey accepting;
     private final long timeoutNs;
     private final BiConsumer<BufferedExchange, Runnable> handlers;
-    /** The connections that wait for their clients, with the time since when, the oldest first. */
+    /** The connections that wait for their clients, with the start of the wait, oldest first. */
     private final Map<HttpConnection, Long> waiting = new LinkedHashMap<>();
     private final Set<HttpConnection> handling = new HashSet<>();
     private final Queue<HttpConnection> handled = new ConcurrentLinkedQueue<>();

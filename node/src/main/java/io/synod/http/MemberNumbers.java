@@ -130,7 +130,7 @@ public final class MemberNumbers
         }
     }
 
-    /** What {@code synod doctor} says of this member, for alerts. */
+    /** Exports what {@code synod doctor} reports about this member, for alerting. */
     private static void addAlarms(final MemberMetrics metrics, final MetricVisitor out)
     {
         out.begin(GAUGE, "synod_alarm", "1 while the member has this problem. Run 'synod doctor' for details.");

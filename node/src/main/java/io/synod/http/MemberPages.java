@@ -25,15 +25,15 @@ import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. It listens
- * before the member opens its journal, because reading a long one takes time, and until the member has ended.
+ * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. It listens from
+ * before the member opens its journal, which can take a long time, until the member has stopped.
  */
 public final class MemberPages implements AutoCloseable
 {
     private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
     private static final String RISK = ": stopping another member now could cost the majority";
-    /** Heartbeats come more often than this. */
+    /** A replica thread that is stalled for longer than this has missed heartbeats. */
     private static final long STALLED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final int memberId;
@@ -90,14 +90,14 @@ public final class MemberPages implements AutoCloseable
         }
     }
 
-    /** From now on this tells of a member that has started. The supplier gives the last look at all members at once. */
+    /** Starts serving the data of a running member. The supplier returns the latest cluster view without blocking. */
     public void show(final NodeProcess started, final Supplier<ClusterView> newCluster)
     {
         cluster = newCluster;
         process = started;
     }
 
-    /** What {@code /metrics} shows of a member. */
+    /** The text of a member's {@code /metrics}. */
     public static String metrics(final int memberId, final NodeProcess shown)
     {
         final MetricsPage page = new MetricsPage();
@@ -105,7 +105,7 @@ public final class MemberPages implements AutoCloseable
         return page.process().toString();
     }
 
-    /** The TCP port that it listens at. */
+    /** The TCP port that it listens on. */
     public int port()
     {
         return server.port();
@@ -203,14 +203,14 @@ public final class MemberPages implements AutoCloseable
             (problem == null ? "ok" : problem) + '\n');
     }
 
-    /** Only what a new start may help against: null if there is nothing. */
+    /** The liveness problem, which must be one that a restart may fix; null if there is none. */
     private String problemOfLife()
     {
         final NodeProcess shown = process;
         return shown == null || shown.fault() == null ? null : "the member has stopped after a fault";
     }
 
-    /** Why clients cannot work here, or another member should not be stopped now; null if all is well. */
+    /** The readiness problem: why clients cannot be served, or no other member should be stopped; null if ready. */
     private String problemOfService()
     {
         final NodeProcess shown = process;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import io.synod.member.Histogram;
 
-/** Numbers in the text format of Prometheus. */
+/** Writes metrics in the Prometheus text format. */
 public final class MetricsPage implements MetricVisitor
 {
     /** The content type that Prometheus expects. */

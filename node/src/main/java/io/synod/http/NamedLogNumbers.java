@@ -112,7 +112,7 @@ final class NamedLogNumbers
         return Double.NaN;
     }
 
-    /** The labels are names, which not everybody may see. */
+    /** The labels contain names, so the caller must check access. */
     static void visitEach(final LogHost host, final NamedLogsStatus status, final MetricVisitor out)
     {
         // A log that was created again may still have its former replica here. The newer id comes last.

@@ -13,8 +13,8 @@ import com.sun.net.httpserver.HttpExchange;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The page for people. The browser gets told the digests of its script and style, and runs no others: whatever members
- * and clients are called.
+ * The status page. Its content security policy lists the digests of its script and style, so the browser runs no
+ * others, even if a member or client has a malicious name.
  */
 record Page(String html, String policy)
 {

@@ -20,7 +20,7 @@ final class PageAccess
 {
     private static final String BEARER = "Bearer ";
     private static final Pattern HOST = Pattern.compile("(\\[[0-9a-f:.]+]|[a-z0-9._-]+?)\\.?(:[0-9]*)?");
-    /** IP addresses, and names that nobody can register in the public DNS. */
+    /** IP addresses, and names that cannot be registered in the public DNS. */
     private static final Pattern SAFE_HOST = Pattern.compile("\\[.*|[0-9.]+|[^.]+|.*\\.localhost");
 
     /** Whether a request may see names, and if not, why. The page explains each case. */

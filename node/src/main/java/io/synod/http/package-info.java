@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What a member tells over HTTP: metrics, probes and a page. Nothing that replies here waits for the replica's thread
- * or the disk.
+ * A member's HTTP endpoints: metrics, probes and the status page. No handler waits for the replica thread or the disk.
  *
  * <pre>
  *   MemberPages ---&gt; MemberNumbers ---&gt; MetricVisitor: MetricsPage writes Prometheus text, also for gateways

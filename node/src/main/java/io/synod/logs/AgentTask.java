@@ -87,7 +87,7 @@ class AgentTask extends Task
         }
         finally
         {
-            // An interrupt that one state machine leaves behind would end the thread of all logs, without a fault.
+            // An interrupt left by one state machine would silently stop the thread of all logs.
             Thread.interrupted();
         }
     }

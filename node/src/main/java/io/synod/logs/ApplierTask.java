@@ -21,7 +21,7 @@ final class ApplierTask extends AgentTask
     /** Null unless the task is detached. */
     private volatile CallWatch detached;
     private volatile long stepsAlone;
-    /** When the watchdog first found the detached task stopping. Guarded by its threads, as is the next field. */
+    /** When the watchdog first saw the detached task stopping. This and the next field are guarded by its threads. */
     private long stoppingNs;
     private boolean isSeenStopping;
 

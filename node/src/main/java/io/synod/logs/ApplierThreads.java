@@ -18,14 +18,14 @@ import io.synod.transport.aeron.Sleeper;
 
 /**
  * Runs the state machines of named logs, normally on one shared thread. If a step takes long, a watchdog leaves that
- * thread to the step's log, and starts a new shared thread. The old thread ends when its log has no more work.
+ * thread to the step's log, and starts a new shared thread. The old thread exits when its log has no more work.
  */
 public final class ApplierThreads implements AutoCloseable
 {
     /** With this many threads in slow or stuck state machines, the other logs wait until one returns. */
     static final int MAX_THREADS = 64;
 
-    /** The watchdog counts its looks, and not time, so that a pause of the whole process is no slow step. */
+    /** The watchdog counts its checks, not time, so that a pause of the whole process is not taken for a slow step. */
     static final int SLOW_LOOKS = 10;
 
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -142,7 +142,7 @@ public final class ApplierThreads implements AutoCloseable
         await(() -> alone.stream().allMatch(worker -> worker.task.isAbandoned()), deadlineNs);
     }
 
-    /** Looks meanwhile, because the node's observer ends after a fault. */
+    /** Runs the watchdog while it waits, because the node's observer stops after a fault. */
     private void await(final BooleanSupplier isDone, final long deadlineNs)
     {
         for (long pauseNs = LOOK_INTERVAL_NS / 32; ; pauseNs = Math.min(LOOK_INTERVAL_NS, 2 * pauseNs))
@@ -164,7 +164,7 @@ public final class ApplierThreads implements AutoCloseable
         }
     }
 
-    /** Takes a thread out of the scheduler, which belongs to another thread by then. */
+    /** Unwinds a detached thread out of the scheduler, which by then belongs to another thread. */
     private static final class Detached extends RuntimeException
     {
         private static final long serialVersionUID = 1;

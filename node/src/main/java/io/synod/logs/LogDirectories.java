@@ -190,7 +190,7 @@ public final class LogDirectories
         }
     }
 
-    /** Renames the directory of a closed log. Each log keeps only the last one, which bounds the space. */
+    /** Renames the directory of a closed log. Each log keeps only one such directory, which bounds the disk usage. */
     void setAside(final int id) throws IOException
     {
         if (Files.exists(of(id)))

@@ -78,7 +78,7 @@ final class LogEvents
         }
     }
 
-    /** The notes are in the order of their seriousness. */
+    /** The notes are sorted by severity. */
     void lookAtTroubles(final List<LogNote> troubles, final long nowNs)
     {
         if (troubles.isEmpty())

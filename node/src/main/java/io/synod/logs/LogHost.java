@@ -33,8 +33,8 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * The replicas of named logs on this node. It starts those that have a directory, and opens and deletes others when it
- * is told to. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
+ * The replicas of named logs on this node. It starts those that have a directory, and opens and deletes others on
+ * request. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
  */
 public final class LogHost
 {
@@ -70,7 +70,7 @@ public final class LogHost
     {
         this.context = context;
         this.nodeMetrics = nodeMetrics;
-        // Clients take a status without a summary for that of a member without the option.
+        // Clients would take a status without a summary to mean that the member lacks the option.
         nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
@@ -141,8 +141,8 @@ public final class LogHost
     }
 
     /**
-     * Hosts a replica, and creates its directory if needed. If the log is hosted already, it keeps its plan, also after
-     * a fault. The future completes when the files are open, which is before the replica takes part.
+     * Hosts a replica, and creates its directory if needed. A log that is already hosted keeps its plan, even after a
+     * fault. The future completes when the files are open, which is before the replica participates.
      */
     public CompletableFuture<Void> open(final LogPlan plan)
     {
@@ -215,8 +215,8 @@ public final class LogHost
     }
 
     /**
-     * Gives a hosted replica other options, and then stores them in its plan: with a full disk, a shorter retention
-     * must come first. The caller must not open or delete the log until the future completes.
+     * Gives a hosted replica new options, and only then stores them in its plan, because a full disk needs the shorter
+     * retention first. The caller must not open or delete the log until the future completes.
      */
     public synchronized CompletableFuture<Void> alter(final HostedLog log, final LogOptions newOptions)
     {
@@ -242,7 +242,7 @@ public final class LogHost
         return remove(id, () -> directories.delete(id));
     }
 
-    /** Closes a replica, if there is one, and has its directory taken away. */
+    /** Closes a replica, if there is one, and then runs the removal of its directory. */
     synchronized CompletableFuture<Void> remove(final int id, final FileWork removal)
     {
         if (isClosing)

@@ -90,7 +90,7 @@ public final class LogSalvage
         }, host.threads().disk);
     }
 
-    /** Reads a replica's files on a disk thread, also while it runs. */
+    /** Reads a replica's files on a disk thread, even while it runs. */
     public <T> CompletableFuture<T> inspect(final int id, final Function<Survivor, T> reader)
     {
         return CompletableFuture.supplyAsync(() ->
@@ -110,7 +110,7 @@ public final class LogSalvage
      * Restores a replica from its own files, and opens it with a plan that has no other founder. This needs free space
      * for two copies. After a failure or a crash, the log's directory is either the old one or the complete new one.
      *
-     * @param epoch the least that the log begins with. A directory that was restored with it is only opened.
+     * @param epoch the log's minimum starting epoch. A directory that was already restored with it is only opened.
      */
     public CompletableFuture<Void> continueAlone(final LogPlan plan, final int epoch)
     {

@@ -25,8 +25,8 @@ import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.ZoneRisk;
 
 /**
- * Sums up the named logs up to twice a second, for the status, the status page and the metrics. It reads only what
- * the replicas have published, so it wakes no log. For the observer's thread.
+ * Summarizes the named logs up to twice a second, for the status, the status page and the metrics. It reads only what
+ * the replicas have published, so it wakes no log. Runs on the observer thread.
  */
 public final class LogSurvey implements Runnable
 {

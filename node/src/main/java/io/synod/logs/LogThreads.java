@@ -147,7 +147,7 @@ public final class LogThreads
         snapshots.look(nowNs);
     }
 
-    /** The agents, each for a thread of its own, in the order in which they must be closed. */
+    /** The agents, each for a dedicated thread, in the order in which they must be closed. */
     public List<SharedAgent> agents()
     {
         return List.copyOf(agents);

@@ -22,7 +22,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     private final ReplicaRouter router;
     private final Consumer<Throwable> faults;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    /** Null once the replica takes part. */
+    /** Null once the replica participates. */
     private StartingReplica starting;
     private Member member;
     /** Null until the log is open. Written after {@link #member}. */
@@ -117,7 +117,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
         }
     }
 
-    /** Returns false if the frame must be passed again later. A replica that does not take part drops it. */
+    /** Returns false if the frame must be delivered again later. A replica that does not participate drops it. */
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         if (starting != null || !isRunning())

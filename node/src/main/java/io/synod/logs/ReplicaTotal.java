@@ -8,7 +8,7 @@ import java.util.Map;
 
 import io.synod.member.Metric;
 
-/** The sum of one counter over a node's replicas. It never decreases, also when a replica is deleted. */
+/** The sum of one counter over a node's replicas. It never decreases, even when a replica is deleted. */
 final class ReplicaTotal
 {
     private final Metric metric;

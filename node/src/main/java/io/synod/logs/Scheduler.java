@@ -17,8 +17,8 @@ import io.synod.transport.aeron.Sleeper;
 final class Scheduler
 {
     /**
-     * With many ticking tasks, as after a restart, ticks come less often: otherwise they would leave no time for the
-     * work that lets the tasks rest. The longest interval is still shorter than what a replica takes for a pause.
+     * With many ticking tasks, as after a restart, the tick interval is stretched, so that there is time for the work
+     * that lets the tasks sleep. The longest interval is still too short for a replica to treat as a pause.
      */
     private static final int TASKS_PER_STRETCH = 100;
     private static final int MAX_STRETCH = 8;
@@ -41,7 +41,7 @@ final class Scheduler
     /** The thread whose wake-ups wait for {@link #flushWakeUp}; null for none. */
     private volatile Thread deferring;
 
-    /** Belongs to that thread. */
+    /** Used only by the deferring thread. */
     private boolean isWakeUpDue;
 
     /**
@@ -112,7 +112,7 @@ final class Scheduler
         }
     }
 
-    /** Has a task visited at the first tick after a delay, in place of its last alarm. */
+    /** Schedules a visit at the first tick after a delay, replacing the task's previous alarm. */
     void setAlarm(final Task task, final long nowNs, final long delayNs)
     {
         // The sweep comes sooner than a longer delay.

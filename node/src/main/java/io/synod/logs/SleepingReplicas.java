@@ -23,7 +23,7 @@ public final class SleepingReplicas
     /** Few enough that a step sends no more frames than the media driver and the peers take in one of theirs. */
     private static final int VISITS = 64;
 
-    /** After a change of a peer, so many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
+    /** After a peer's change, this many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
     private static final int WAKE_UPS_PER_HEARTBEAT = 150;
 
     final Scheduler scheduler;

@@ -39,7 +39,7 @@ public abstract class SleepingTask extends Task
         return standing;
     }
 
-    /** Call this before each input. It brings the replica's clock up to date if that is older than an age. */
+    /** Call this before each input. It steps the replica first if its clock is older than the given age. */
     public final void beforeInput(final long maxAgeNs)
     {
         final long nowNs = replicas.nowNs();
@@ -92,7 +92,7 @@ public abstract class SleepingTask extends Task
         {
             activeNs = nowNs;
         }
-        // A busy log is without work between any two messages, and need not be asked each time.
+        // Linger first, because a busy log is idle between any two messages.
         final long restNs = isEnded || nowNs - activeNs < replicas.lingerNs ? 0 : restNs();
         isAsleep = restNs > 0;
         if (isAsleep)

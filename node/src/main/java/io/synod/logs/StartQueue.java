@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import org.agrona.collections.ArrayListUtil;
 
 /**
- * Lets the stored replicas of a node start a few at a time. If a thousand started together, their frames would queue up
- * for longer than a heartbeat interval, and the repeats would leave little time for elections. For the replica thread.
+ * Lets a node's stored replicas start a few at a time. If a thousand started together, their frames would queue up for
+ * longer than a heartbeat interval, and retransmissions would leave little time for elections. For the replica thread.
  */
 final class StartQueue
 {

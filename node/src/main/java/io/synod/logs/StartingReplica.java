@@ -15,7 +15,7 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Runs a replica until it takes part. Forming a log syncs files, and replaying its journal can take long, so these
+ * Runs a replica until it participates. Forming a log syncs files, and replaying its journal can take long, so these
  * steps run on a disk thread. The replica thread owns the streams, and passes copies of the frames in both directions.
  */
 final class StartingReplica
@@ -75,7 +75,7 @@ final class StartingReplica
         outgoing.add(new Outgoing(to, new UnsafeBuffer(copy)));
     }
 
-    /** Sends the frames that were kept. One that finds no room is lost, and its sender repeats it. */
+    /** Sends the buffered frames. One that is back-pressured is dropped, and its sender retries. */
     void send(final FrameSink peers)
     {
         for (Outgoing next = outgoing.poll(); next != null; next = outgoing.poll())
@@ -84,7 +84,7 @@ final class StartingReplica
         }
     }
 
-    /** Whether a disk thread has the replica now. */
+    /** Whether a disk thread is running the replica. */
     boolean isStepping()
     {
         return isStepping;

@@ -28,7 +28,7 @@ public abstract class Task extends Sleeper
         this.scheduler = scheduler;
     }
 
-    /** Has the task visited soon. Any thread may call this, after the work was made visible. */
+    /** Schedules a visit. Any thread may call this, after publishing the work. */
     @Override
     public final void wake()
     {

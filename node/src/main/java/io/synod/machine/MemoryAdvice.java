@@ -3,7 +3,7 @@ package io.synod.machine;
 
 import io.synod.journal.SystemErrors;
 
-/** Says what to do about an {@link OutOfMemoryError}. */
+/** Gives advice for an {@link OutOfMemoryError}. */
 public final class MemoryAdvice
 {
     private static final int MIB = 1 << 20;
@@ -12,7 +12,7 @@ public final class MemoryAdvice
     {
     }
 
-    /** The reason of an error, and the option that helps. */
+    /** Describes the error's cause, and the option that helps. */
     public static String of(final Throwable error)
     {
         if (SystemErrors.isOutOfThreads(error))

@@ -20,7 +20,7 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
     private static final int NONE = -1;
     private static final int INITIAL_ROOM = 64;
 
-    /** The parent of the timer at {@code place} is at {@code (place - 1) / 2}, and is not due later. */
+    /** The parent of the timer at {@code place} is at {@code (place - 1) / 2}, and is due no later. */
     private long[] timerIds = new long[INITIAL_ROOM];
     private long[] deadlinesNs = new long[INITIAL_ROOM];
     private int size;
@@ -70,7 +70,7 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         return copy;
     }
 
-    /** Sets the timers of a copy, and no others. */
+    /** Replaces all timers with those in a copy. */
     void replaceBy(final LongArrayList copy)
     {
         size = 0;
@@ -94,7 +94,7 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         return timerId;
     }
 
-    /** Puts a timer at a free place, or at its present one, and moves it up or down until the heap is in order. */
+    /** Sifts a timer up or down, from a free position or its current one, until the heap is in order. */
     private void settle(final int free, final long timerId, final long deadlineNs)
     {
         int place = free;

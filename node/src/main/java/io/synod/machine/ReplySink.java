@@ -6,21 +6,23 @@ import org.agrona.DirectBuffer;
 /** Takes the replies of a state machine. */
 public interface ReplySink
 {
-    /** In place of a sequence: the replies up to this request are no longer kept. */
+    /** Instead of a sequence: the replies up to this request are no longer retained. */
     long LOST = 0;
 
     /**
-     * Passes on a reply that has had to wait. Called before each command: without room none is applied. Returns false
-     * if the last reply still waits.
+     * Flushes a reply that was held back, and returns false if it is still blocked. Called before each command, which
+     * is applied only if this returns true.
      */
     boolean makeRoom();
 
-    /** Takes a reply, which may be empty, and copies it before returning. Called only if there was room. */
+    /**
+     * Takes a reply, which may be empty, and copies it before returning. Called only after {@link #makeRoom} succeeded.
+     */
     void onResult(long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
-     * As {@link #onResult}, for a reply that this member or another one may have given before: the client has asked for
-     * it. The sequence may be {@link #LOST}.
+     * As {@link #onResult}, for a reply that the client asked for and that a member may have sent before. The sequence
+     * may be {@link #LOST}.
      */
     default void onResultAgain(
         final long sessionId,

@@ -7,7 +7,7 @@ import io.synod.feed.EntryReader;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 
-/** Tells whether a decided entry keeps the machine for some microseconds only. */
+/** Determines whether a decided entry can be applied within microseconds. */
 final class ShortWork
 {
     private static final int MAX_COMMANDS = 16;
@@ -25,7 +25,7 @@ final class ShortWork
         this.machine = machine;
     }
 
-    /** Whether an entry has only few commands, all of them short, and no timer is due at it. */
+    /** Whether an entry has only a few commands, all of them short, and fires no timer. */
     boolean isShortEntry(final long slot, final long deadlineNs)
     {
         return reader.read(slot, entry) && entry.timeNs() < deadlineNs && entry.kind() != EntryKind.RESTORED &&
@@ -55,7 +55,7 @@ final class ShortWork
         }
         catch (final Throwable ex)
         {
-            // If the command cannot be read, onCommand says so: with its number, unless it is to be skipped.
+            // Leave the error to onCommand, which reports it with the sequence, unless the command is skipped.
             return false;
         }
     }

@@ -14,11 +14,12 @@ import org.agrona.collections.LongHashSet;
 import io.synod.protocol.ConfigException;
 
 /**
- * Commands and timers that a state machine does not get, because it throws an exception at them. They are in a text
- * file in the directory of each member, written by hand: a line {@code 17} for a command,
- * {@code timer 5 at 1766000000000000000} for a timer. The file must be the same on every member. A line must stay as
- * long as a member has that command in its log, because a state machine may get it again at each start; snapshots hold
- * the digest of what was skipped before them.
+ * Commands and timers that are withheld from a state machine because they make it throw. An operator lists them in a
+ * text file in each member's directory: a line {@code 17} for a command, {@code timer 5 at 1766000000000000000} for a
+ * timer.
+ * <p>
+ * The file must be the same on every member. A line must stay as long as any member's log has that command, because it
+ * may be replayed at each restart. Snapshots hold the digest of what was skipped before them.
  */
 public final class SkipList
 {
@@ -108,7 +109,7 @@ public final class SkipList
         return "timer " + timerId + " at " + timeNs;
     }
 
-    /** Says what to do if a state machine throws an exception at a command or timer. */
+    /** The advice for a state machine that throws on a command or timer. */
     String advice(final String line)
     {
         return "Every member stops here, at every restart, until the state machine is fixed. To skip this instead: " +

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Hosts the state machine of an application, without threads and clocks: hands it the log entry by entry, calls its
- * timers in replicated time, takes and restores its snapshots, and compares its digests with those of other members.
+ * Hosts an application's state machine, without threads or clocks: applies the log entry by entry, fires its timers in
+ * replicated time, takes and restores its snapshots, and compares its digests with other members'.
  *
  * <pre>
- *   Applier ---&gt; ReplicatedStateMachine        DigestHistory &lt;--- DigestJudge &lt;--- what peers say
+ *   Applier ---&gt; ReplicatedStateMachine        DigestHistory &lt;--- DigestJudge &lt;--- peers' digests
  *       \---&gt; ReplicatedTimers, DigestHistory
  *       \---&gt; HostedState ---&gt; ReplicatedStateMachine.Snapshot
  * </pre>

@@ -59,8 +59,8 @@ public final class MemberControl
     }
 
     /**
-     * Sets a condition for the removal of a member. The replica thread tests it for each request, and tells the client
-     * to ask again while it is false.
+     * Sets a condition for the removal of a member. The replica thread tests it for each request, and makes the client
+     * retry while it is false.
      */
     public void removeOnlyIf(final IntPredicate condition)
     {

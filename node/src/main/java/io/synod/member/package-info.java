@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A member of one replicated log, without threads of its own.
+ * A member of one replicated log, which has no threads itself.
  *
  * <pre>
- *   Member ---&gt; MemberDuty      on the replica's thread: Formation, then ReplicaState (replica, ClientService)
- *          ---&gt; SyncerAgent     forces the journal
- *          ---&gt; FeederAgent     subscriptions of clients, by orders from AeronResponseLinks
- *          ---&gt; ApplierAgent    the state machine; speaks with the replica's thread through ApplierMailbox
+ *   Member ---&gt; MemberDuty      on the replica thread: Formation, then ReplicaState (replica, ClientService)
+ *          ---&gt; SyncerAgent     syncs the journal
+ *          ---&gt; FeederAgent     serves remote subscriptions, on orders from AeronResponseLinks
+ *          ---&gt; ApplierAgent    the state machine; talks to the replica thread through ApplierMailbox
  *          ---&gt; LocalSubscription, on an application's thread
  * </pre>
  *

@@ -27,22 +27,22 @@ import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
-/** The requests of an administrator, as calls that wait for their replies. One thread at a time. */
+/** An administrator's requests, as blocking calls. One thread at a time may use it. */
 final class AdminCalls implements AutoCloseable
 {
     private static final long REPEAT_NS = 100_000_000L;
 
-    /** How long the known members may be without a leader before others are looked for. */
+    /** How long the known members may be without a leader before the client searches for other members. */
     private static final long SEARCH_NS = 700_000_000L;
 
     private final AdminPoller poller;
-    /** Members that the cluster no longer has, but a shared connection still goes to: nobody waits for them. */
+    /** Removed members that a shared connection still includes. Calls do not wait for them. */
     private long gone = MemberSet.EMPTY;
 
-    // Written by the thread that polls, during a call.
+    // Written by the polling thread, during a call.
 
     private volatile ClientConfig config;
-    /** When the call began, or last had what it waits for in sight. */
+    /** When the call began, or last made progress. */
     private long sinceNs;
 
     AdminCalls(final ClientConfig config, final AdminPoller poller)
@@ -51,13 +51,13 @@ final class AdminCalls implements AutoCloseable
         this.poller = poller;
     }
 
-    /** With a connection of its own. */
+    /** Opens a dedicated connection. */
     AdminCalls(final ClientConfig config)
     {
         this(config, new AdminPoller.Caller(config));
     }
 
-    /** With the members that this is connected to. */
+    /** The configuration, with the members that this is currently connected to. */
     ClientConfig config()
     {
         return config;
@@ -121,7 +121,7 @@ final class AdminCalls implements AutoCloseable
         return new Answer(address, status == null ? unanswered : Reach.ANSWERED, status);
     }
 
-    /** Asks the members that the cluster has now, if one of those that this is connected to tells who they are. */
+    /** Asks the cluster's current members, if one of the connected members reports the membership. */
     List<Answer> askPresent(final long timeoutNs) throws InterruptedException
     {
         final List<Answer> answers = askAll(timeoutNs);
@@ -130,8 +130,7 @@ final class AdminCalls implements AutoCloseable
     }
 
     /**
-     * Asks one member until it has given its last reply, or none for some time. Returns the newest; null if there was
-     * none.
+     * Asks one member until its final reply, or a period of silence. Returns the newest reply; null if there was none.
      */
     <T> T ask(
         final int memberId, final Sender request, final Class<T> type, final Predicate<T> isLast, final long silenceNs)
@@ -151,14 +150,16 @@ final class AdminCalls implements AutoCloseable
         return newest.get();
     }
 
-    /** Has a member take a snapshot. Returns its last reply when that is written, or the member has fallen silent. */
+    /**
+     * Asks a member to take a snapshot. Returns its last reply once the snapshot is written, or the member is silent.
+     */
     SnapshotAnswer askForSnapshot(final int memberId, final long silenceNs) throws InterruptedException
     {
         return ask(memberId, RequestOutbox::sendTakeSnapshot, SnapshotAnswer.class,
             snapshot -> snapshot.outcome() != SnapshotOutcome.UNDER_WAY, silenceNs);
     }
 
-    /** Asks the member that leads, and the next one if that changes. Returns null without a reply that counts. */
+    /** Asks the current leader, following leader changes. Returns null if no acceptable reply arrives in time. */
     <T> T askLeader(final Sender request, final Class<T> type, final Predicate<T> counts, final long timeoutNs)
         throws InterruptedException
     {
@@ -173,7 +174,7 @@ final class AdminCalls implements AutoCloseable
             {
                 return taken.get();
             }
-            // It may be a member that this client was not told of, or be at another address now.
+            // The leader may be a member that this client does not know, or may have moved.
             follow(askAll(SEARCH_NS));
         }
     }
@@ -188,14 +189,14 @@ final class AdminCalls implements AutoCloseable
         return hasWaited(SEARCH_NS);
     }
 
-    /** Asks the member that leads for its status. Returns null if there was none. */
+    /** Asks the leader for its status. Returns null if there was no leader. */
     MemberStatus askLeader(final long timeoutNs) throws InterruptedException
     {
         return askLeader(RequestOutbox::sendAskStatus, MemberStatus.class,
             status -> status.role() == MemberStatus.Role.LEADER, timeoutNs);
     }
 
-    /** Waits until a member leads, which members say by themselves. Returns false if it does not in time. */
+    /** Waits until a member leads, which members announce unasked. Returns false on timeout. */
     boolean awaitLeader(final int memberId, final long timeoutNs) throws InterruptedException
     {
         final AtomicBoolean leads = new AtomicBoolean();
@@ -207,7 +208,7 @@ final class AdminCalls implements AutoCloseable
         return leads.get();
     }
 
-    /** Takes the members that the newest answer names. Returns true if some of them were not asked or waited for. */
+    /** Adopts the membership in the newest answer. Returns true if some of its members were not asked or awaited. */
     private boolean follow(final List<Answer> answers)
     {
         final MemberAddresses present = presentMembers(answers);
@@ -228,10 +229,10 @@ final class AdminCalls implements AutoCloseable
             return config.members();
         }
         final List<MemberAddress> found = new ArrayList<>();
-        // Members may know each other by addresses that only they can reach: whoever has answered is asked there again.
+        // Members may use addresses that only they can reach, so keep the address at which a member answered.
         addNew(found, answers, Reach.ANSWERED);
         MemberAddresses.parse(newest.members).forEach(address -> addNew(found, address));
-        // It may wait to be admitted.
+        // A silent node may be waiting to be admitted.
         addNew(found, answers, Reach.SILENT);
         return MemberAddresses.of(found);
     }

@@ -19,19 +19,19 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** Who polls the connection of an administrator. */
+/** The thread that polls an administrator's connection. */
 sealed interface AdminPoller extends AutoCloseable
 {
     /** Returns when the call is over. */
     void run(AdminCall call) throws InterruptedException;
 
-    /** Connects to other members. Returns false if this connection chooses its members by itself. */
+    /** Connects to other members. Returns false if this connection follows the membership automatically. */
     boolean tryConnect(MemberAddresses members);
 
     @Override
     void close();
 
-    /** The thread that polls the connection of a log's futures. That connection follows the members by itself. */
+    /** The polling thread of a log's futures. Its connection follows the membership automatically. */
     record Shared(LogFutures futures) implements AdminPoller
     {
         @Override
@@ -70,7 +70,9 @@ sealed interface AdminPoller extends AutoCloseable
         }
     }
 
-    /** The caller, on a connection of its own: it needs no thread, and nothing of a node that may stand still. */
+    /**
+     * The calling thread, on a dedicated connection. It needs no other thread, and no part of a node that may stall.
+     */
     final class Caller implements AdminPoller
     {
         private static final long MIN_PARK_NS = 1_000;

@@ -62,7 +62,7 @@ public final class AtExit
         }
         catch (final IllegalStateException ex)
         {
-            // They are being closed.
+            // The hook is already closing them.
             return;
         }
     }
@@ -85,7 +85,7 @@ public final class AtExit
         }
         catch (final Throwable ex)
         {
-            // The next one is closed nevertheless.
+            // Report it, and still close the next one.
             final Thread thread = Thread.currentThread();
             thread.getUncaughtExceptionHandler().uncaughtException(thread, ex);
         }
@@ -108,7 +108,7 @@ public final class AtExit
         }
     }
 
-    /** Whether a callback waits for the end of the JVM, so that whoever waits for the callback waits for ever. */
+    /** Whether a callback is blocked in {@link System#exit}, so that waiting for it would never end. */
     private static boolean isExitCalledInside()
     {
         return Thread.getAllStackTraces().values().stream().anyMatch(stack ->

@@ -85,7 +85,7 @@ final class CatalogConnection implements CatalogLink
         return log;
     }
 
-    /** The catalog has no leader that this process knows: asks log 0 who the nodes are, and how they are configured. */
+    /** Called while the catalog has no known leader. Asks log 0 for the nodes and their configuration. */
     private void search()
     {
         if (!isSearching.compareAndSet(false, true))

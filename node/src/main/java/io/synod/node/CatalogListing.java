@@ -26,7 +26,7 @@ public final class CatalogListing
     private final CatalogClient current;
     private final CatalogClient local;
 
-    /** Shares the client's channels, and ends with it. */
+    /** Shares the client's channels, and is closed with it. */
     public CatalogListing(final SynodClient client)
     {
         connector = LogConnector.of(client);

@@ -18,7 +18,7 @@ import io.synod.protocol.ConfigException;
  */
 public final class ClientBuilder
 {
-    /** The last text of each option, by name. */
+    /** The last value set for each option, by name. */
     private final Map<String, String> settings = new LinkedHashMap<>();
 
     ClientBuilder(final String members)

@@ -241,7 +241,7 @@ public final class ClusterAdmin implements AutoCloseable
     /** Returns null if no leader has replied in time. */
     private Positioned askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
     {
-        // A journal that is full now may have room later. With a member that knows no positions, there are none.
+        // Retry after other codes: a full journal may have space later. With an older member, no positions exist.
         return calls.askLeader(request, Positioned.class,
             reply -> reply.result() == 0 || reply.result() == Proposal.OLDER_MEMBER ||
                 reply.result() == Proposal.NOT_OWNER || reply.result() == Proposal.NO_CHANGE, timeoutNs);

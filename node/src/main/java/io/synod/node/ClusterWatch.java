@@ -16,24 +16,24 @@ import io.synod.transport.aeron.Daemon;
 import io.synod.transport.keys.KeyFile;
 
 /**
- * Asks all members how they are, once a second, as long as somebody wants to know. It does so as any client, on a
- * thread and with a media driver of its own: this node may be the one that stands still.
+ * Polls the status of all members once a second, while callers keep asking for it. It acts as an ordinary client, with
+ * a dedicated thread and media driver, because this node may be the one that is stalled.
  */
 final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration TIMEOUT = Duration.ofMillis(700);
-    /** Somebody who has not asked for so long has gone. */
+    /** Polling stops when no caller has asked for this long. */
     private static final long INTEREST_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final Supplier<ClientConfig> configs;
     private volatile ClusterView view = ClusterView.EMPTY;
     private volatile long askedNs;
-    /** Null while nobody asks. */
+    /** Null while not polling. */
     private Thread thread;
     private boolean isClosed;
 
-    /** Takes how to reach the cluster; that may depend on names that cannot be looked up yet. */
+    /** The configuration is supplied lazily, because it may depend on host names that cannot be resolved yet. */
     ClusterWatch(final Supplier<ClientConfig> configs)
     {
         this.configs = configs;
@@ -62,12 +62,12 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
             }
             catch (final InterruptedException ex)
             {
-                // Somebody closes this.
+                // Interrupted by close().
                 return;
             }
             catch (final RuntimeException ex)
             {
-                // For instance this process was suspended, and its driver has given up the client: connect again.
+                // For example, this process was suspended and its driver dropped the client. Connect again.
                 view = new ClusterView(view.look(), view.subscriptions(), String.valueOf(ex.getMessage()));
                 LockSupport.parkNanos(INTERVAL_NS);
             }
@@ -93,7 +93,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
         {
             final long nowNs = System.nanoTime();
             final List<Answer> now = admin.status(TIMEOUT);
-            // Others are asked from then on if the members have changed.
+            // Two rounds cannot be compared if the membership has changed in between.
             if (before != null && before.size() == now.size())
             {
                 final ClientConfig config = admin.config();

@@ -25,7 +25,7 @@ public abstract class FutureLog implements OrderedLog
         // Only this package extends it.
     }
 
-    /** Set once, before anybody has this object. */
+    /** Set once, before this object is published. */
     abstract LogFutures futures();
 
     abstract LogConnector connector();
@@ -36,10 +36,10 @@ public abstract class FutureLog implements OrderedLog
         return connector().channels.newConnection();
     }
 
-    /** Refuses if this process may not read the log. */
+    /** Throws if this process may not read the log. */
     abstract Starts starts();
 
-    /** Refuses what the keys of this process do not allow. */
+    /** Throws if this process's credentials lack a right. */
     void require(final Right right)
     {
         // A member may do everything.

@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 import io.synod.protocol.Ballot;
 
-/** Waits until a member knows a leader. */
+/** Waits until a member knows of a leader. */
 final class LeaderWait
 {
     private LeaderWait()
@@ -14,12 +14,12 @@ final class LeaderWait
     }
 
     /**
-     * Looks every millisecond.
+     * Checks every millisecond.
      *
      * @param leaderBallot  {@link Ballot#NONE} while no leader is known.
-     * @param refuseIfEnded throws if there is nothing to wait for any more.
+     * @param refuseIfEnded throws if the node or client has stopped.
      * @param timeoutNs     the longest time to wait.
-     * @return false if there is none after that time.
+     * @return false if no leader is known by then.
      */
     static boolean await(final LongSupplier leaderBallot, final Runnable refuseIfEnded, final long timeoutNs)
         throws InterruptedException

@@ -58,7 +58,7 @@ public final class LogConnector
     final Owner owner;
     final SharedChannels channels;
     final LogHandles handles;
-    /** Of log 0. */
+    /** The futures of log 0. */
     final LogFutures futures;
     private final AtomicBoolean isSearching = new AtomicBoolean();
 

@@ -35,7 +35,7 @@ import io.synod.transport.client.RequestOutbox;
 /** One request to describe named logs: looks them up, and asks their replicas for their status. Never blocks. */
 final class LogDescriber
 {
-    /** The number of logs that are asked at once. */
+    /** The number of logs that are queried concurrently. */
     private static final int LANES = 128;
     private static final long REPEAT_NS = 1_000_000_000L;
     private static final long CATALOG_WAIT_NS = 2_000_000_000L;
@@ -96,7 +96,7 @@ final class LogDescriber
             CompletableFuture.completedFuture(List.of()) : askNodes().thenComposeAsync(asked -> askLogs(listing)));
     }
 
-    /** A copy may lack logs, so only the catalog's leader can say that there is none. */
+    /** A local copy may lack logs, so only the catalog's leader can confirm that there is none. */
     private CompletableFuture<Listing> lookUp(
         final Function<CatalogClient, CompletableFuture<List<CatalogEntry>>> lookup)
     {

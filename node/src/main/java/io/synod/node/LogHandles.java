@@ -14,7 +14,7 @@ import io.synod.handle.Dependent;
 import io.synod.handle.Handle;
 import io.synod.handle.OpenHandles;
 
-/** The appenders, queriers and subscriptions that were opened on a log, which closes them with itself. */
+/** The appenders, queriers and subscriptions that were opened on a log, and are closed with it. */
 final class LogHandles
 {
     /** Less than {@link AtExit} allows. A handler may be waiting for a request that only the close itself ends. */
@@ -28,16 +28,16 @@ final class LogHandles
     private volatile boolean isClosed;
 
     /**
-     * Starts without any.
+     * Starts without handles.
      *
-     * @param log what was closed, for messages.
+     * @param log names the log in error messages.
      */
     LogHandles(final String log)
     {
         this.log = log;
     }
 
-    /** Remembers a handle, so that {@link #close} closes it, also if another thread closes the log at this moment. */
+    /** Registers a handle for {@link #close}. It is closed even if another thread is closing the log concurrently. */
     <T extends Handle> T keep(final T handle)
     {
         open.add(handle);
@@ -49,7 +49,7 @@ final class LogHandles
         return handle;
     }
 
-    /** A handle has released its resources. */
+    /** Called when a handle has released its resources. */
     void remove(final Handle handle)
     {
         open.remove(handle);
@@ -84,10 +84,10 @@ final class LogHandles
     }
 
     /**
-     * Closes all of them, once.
+     * Closes all handles, once.
      *
-     * @param futures of the log.
-     * @param rest    what is closed last; null for nothing.
+     * @param futures the log's futures.
+     * @param rest    closed last; may be null.
      */
     void close(final LogFutures futures, final AutoCloseable rest)
     {

@@ -26,7 +26,7 @@ import io.synod.handle.Handle;
  */
 public final class LoopLog extends FutureLog
 {
-    /** What the node closes at its end. */
+    /** The handle through which the node closes this log. */
     private final class Kept implements Handle
     {
         @Override
@@ -48,12 +48,12 @@ public final class LoopLog extends FutureLog
     private final Handle kept = new Kept();
     private final LoopPolling polling;
     private final Runnable wake;
-    /** False if nobody would wake the loop for answers: then the futures are those of the node. */
+    /** False if nothing can wake the loop for responses. The node's futures are then used instead. */
     private final boolean isTold;
     private final LogFutures futures;
     private volatile boolean isClosed;
 
-    /** Begins to listen for answers. Parameters as for {@link LogFutures}. */
+    /** Starts listening for responses. The parameters are as for {@link LogFutures}. */
     LoopLog(
         final SynodNode node,
         final Supplier<RemoteClient> clients,

@@ -56,7 +56,7 @@ public final class NamedLog extends FutureLog
         futures = connector.futures.newGuest(() -> newClient(connect().carried()), lingerNs);
     }
 
-    /** Where the log's replicas are. */
+    /** The route to the log's replicas. */
     public LogRoute route()
     {
         return route;

@@ -23,7 +23,7 @@ import io.synod.logs.HostedLog;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.AlarmKind;
 
-/** Creates the state machines of a node's named logs, and looks after their {@link StateLimit}s. */
+/** Creates the state machines of a node's named logs, and maintains their {@link StateLimit}s. */
 final class NamedMachines
 {
     private final int memberId;
@@ -33,7 +33,7 @@ final class NamedMachines
     private final Set<String> builtIn;
     private final Set<Limited> limited = ConcurrentHashMap.newKeySet();
 
-    /** A kind that is given takes the place of a provider with the same name. */
+    /** A given kind replaces a service provider with the same name. */
     NamedMachines(final int memberId, final NamedLogs logs, final Collection<MachineKind> given)
     {
         this.memberId = memberId;

@@ -61,7 +61,7 @@ public record NodeConfig(
     /** The default cluster name. */
     public static final String DEFAULT_CLUSTER_NAME = "synod";
 
-    /** Bytes of a frame that are not payload, rounded up. */
+    /** A frame's overhead in bytes, rounded up. */
     private static final int FRAME_ROOM = 1024;
 
     /** Aeron's limit. */
@@ -100,7 +100,7 @@ public record NodeConfig(
         toDeskConfig(durability, sessionTimeoutNs, maxConnections, limits);
     }
 
-    /** Refuses a length that does not fit into the longest possible frame. */
+    /** Rejects a length that does not fit into the longest possible frame. */
     static void checkAnyFrame(final String what, final int length)
     {
         final int greatest = TransportConfig.maxFrameLength(MAX_TERM_LENGTH) - FRAME_ROOM;

@@ -45,7 +45,7 @@ public final class NodeFile implements AutoCloseable
         return file.memberId();
     }
 
-    /** Whether the process lives, judged without the wall clock. False if that is not known. */
+    /** Whether the process is alive, determined without the wall clock. False if that is not known. */
     boolean isSurelyRunning()
     {
         return file.isSurelyRunning();

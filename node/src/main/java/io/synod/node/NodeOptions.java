@@ -266,7 +266,7 @@ final class NodeOptions
         "Unanswered requests are sent again after this time; later if more than 4 KiB are in flight.")
         .byDefault(TIMES.retryIntervalNs()).atLeast("1ns"));
 
-    /** Where a {@link NodeConfig} has the value of an option. */
+    /** Maps an option to the component of {@link NodeConfig} that holds its value. */
     private record Component<T>(Option<T> option, Function<NodeConfig, T> accessor)
     {
         OptionValues addTo(final OptionValues values, final NodeConfig config)

@@ -26,10 +26,7 @@ import org.agrona.concurrent.status.CountersReader;
  */
 public record NodeReport(int memberId, long pid, Instant start, Map<String, Long> counters, List<Problem> errors)
 {
-    /**
-     * A process starts before its node. Allows for the difference between the times that the system and the node
-     * report.
-     */
+    /** A process starts before its node. This allows for skew between the times that the system and the node report. */
     private static final Duration CLOCK_SLACK = Duration.ofSeconds(2);
 
     /**
@@ -80,8 +77,8 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     }
 
     /**
-     * When the node started. A wall clock that was set forward while the process runs makes the process seem younger
-     * than its node: then the start of the process counts.
+     * When the node started. If the wall clock was set forward since, the process seems to have started after its node,
+     * and the process's start time is used.
      */
     private static Instant startOf(final NodeFile file)
     {

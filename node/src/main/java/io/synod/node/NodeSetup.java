@@ -51,7 +51,7 @@ public final class NodeSetup
     /**
      * Creates a setup from a configuration. Options that a {@link NodeConfig} lacks have their defaults.
      *
-     * @param config of the node.
+     * @param config the node's configuration.
      * @return a setup that keeps the entire log, unless a state machine takes snapshots.
      */
     public static NodeSetup of(final NodeConfig config)
@@ -263,7 +263,7 @@ public final class NodeSetup
         return ListenAddress.of(config.members().address(config.memberId()), listen());
     }
 
-    /** For tests: a member that is alone in its list listens for so long before it forms a cluster. */
+    /** For tests: how long a member that is alone in its list listens before it forms a cluster. */
     NodeSetup withListening(final long listenNs)
     {
         return new NodeSetup(config, values, listenNs);

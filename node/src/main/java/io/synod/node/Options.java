@@ -138,12 +138,13 @@ public final class Options
     }
 
     /**
-     * Reads a path.
+     * Parses a path.
      *
-     * @param name of the option, for the message.
-     * @param text value of the option.
+     * @param name the option's name, for error messages.
+     * @param text the option's value.
      * @return the path.
-     * @throws ConfigException if the text is not a path, or this process would read it as another path than was meant.
+     * @throws ConfigException if the text is not a path, or this process would read it as a different path than
+     *     intended.
      */
     public static Path path(final String name, final String text)
     {
@@ -151,11 +152,11 @@ public final class Options
     }
 
     /**
-     * Reads a duration.
+     * Parses a duration.
      *
-     * @param name of the option, for the message.
-     * @param text a whole number followed by {@code ns}, {@code us}, {@code ms}, {@code s}, {@code m} or
-     *             {@code min}, {@code h} or {@code d}.
+     * @param name the option's name, for error messages.
+     * @param text a whole number followed by {@code ns}, {@code us}, {@code ms}, {@code s}, {@code m} or {@code min},
+     *             {@code h} or {@code d}.
      * @return nanoseconds.
      * @throws ConfigException if the text is not a duration.
      */
@@ -165,9 +166,9 @@ public final class Options
     }
 
     /**
-     * Reads a size.
+     * Parses a size.
      *
-     * @param name of the option, for the message.
+     * @param name the option's name, for error messages.
      * @param text a whole number, optionally followed by {@code k}, {@code m} or {@code g}.
      * @return bytes.
      * @throws ConfigException if the text is not a size.

@@ -9,24 +9,24 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
-/** A change of members that an administrator waits for. The leader replies when it is decided. */
+/** A membership change that an administrator is waiting for. The leader replies once it is decided. */
 final class PendingChange
 {
-    /** How long the leader may take for an answer that is at hand. */
+    /** The timeout for a response that the leader can give immediately. */
     private static final long ANSWER_NS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final long PAUSE_MS = 100;
 
-    /** How long a new member may take to ask for admission. */
+    /** How long a new member may take to apply for admission. */
     private static final long APPLICANT_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** How long leadership may take to move, before the leader is asked again. */
+    /** How long a leadership transfer may take before the leader is asked again. */
     private static final long HAND_OVER_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final AdminCalls calls;
     private final MemberOrder order;
     private final long startNs = System.nanoTime();
     private MemberChangeResult result = MemberChangeResult.NO_LEADER;
-    /** Whether a leader has proposed it, and did not say what has come of that. */
+    /** Whether a leader may have proposed the change without reporting the outcome. */
     private boolean mayBeDone;
 
     PendingChange(final AdminCalls calls, final MemberOrder order)
@@ -35,7 +35,7 @@ final class PendingChange
         this.order = order;
     }
 
-    /** Asks the leader at least once; again for what it refuses now, but may take later. */
+    /** Asks the leader at least once, and retries transient rejections until the timeout. */
     MemberChangeResult run(final long timeoutNs) throws InterruptedException
     {
         Changed reply = ask(order, Math.max(ANSWER_NS, timeoutNs));
@@ -66,7 +66,7 @@ final class PendingChange
             result = MemberChangeResult.DONE;
             return true;
         }
-        // Leaders of earlier releases reply before it is decided, and one that is replaced does not know.
+        // Leaders of earlier releases reply before the change is decided, and a deposed leader does not know.
         result = reply.result() > 0 ? MemberChangeResult.BUSY : MemberChangeResult.of(reply.result());
         mayBeDone |= reply.result() > 0 || result == MemberChangeResult.NO_LEADER;
         if (result == MemberChangeResult.LEADER_LEAVES)
@@ -76,13 +76,13 @@ final class PendingChange
         return result.isFinal() && confirmRefusal();
     }
 
-    /** The members say by themselves when another one leads. */
+    /** Members announce a new leader unasked. */
     private boolean awaitTransfer(final Changed reply) throws InterruptedException
     {
         return calls.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);
     }
 
-    /** The leader has refused the change for good; perhaps because it has done the same by itself, or before. */
+    /** After a final rejection, checks whether the change was already made, automatically or by an earlier attempt. */
     private boolean confirmRefusal() throws InterruptedException
     {
         final boolean isEarly = result == MemberChangeResult.NO_APPLICANT && elapsedNs() < APPLICANT_NS;
@@ -102,7 +102,7 @@ final class PendingChange
         final boolean isVoter = MemberSet.contains(leader.voters, id);
         if (result == MemberChangeResult.NO_APPLICANT)
         {
-            // Whoever takes the place of a voter votes itself by now, and asks no more.
+            // A member that replaces a voter may be a voter already, and has then stopped applying.
             return mayBeDone && order.change() == MemberChange.ADMIT && isVoter &&
                 MemberSet.contains(heardBy(leader), id);
         }
@@ -129,7 +129,7 @@ final class PendingChange
         return heard;
     }
 
-    /** The leader cannot give up its own vote: another one leads first. */
+    /** The leader cannot remove its own vote, so leadership is transferred first. */
     private void handOver() throws InterruptedException
     {
         final MemberStatus leader = calls.askLeader(ANSWER_NS);

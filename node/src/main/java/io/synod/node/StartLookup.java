@@ -130,7 +130,7 @@ final class StartLookup implements AutoCloseable
         return new SynodException(reason, "cannot subscribe from " + start + ": " + cause);
     }
 
-    /** Tells the members that this client is gone, also if this thread was interrupted. */
+    /** Disconnects from the members, even if this thread was interrupted. */
     @Override
     public void close()
     {

@@ -20,8 +20,8 @@ import io.synod.transport.client.StartFound;
  * Opens the subscriptions of a node or client whose start has to be looked up. The lookup is complete before
  * {@code subscribe} returns, because nothing else guarantees that {@link Start#now} misses no later command.
  *
- * @param clients  opens a connection that the log closes with itself.
- * @param memberId the member whose log the subscriptions without a name read, or {@link AdminRequests#ALL}.
+ * @param clients  opens a connection that is closed with the log.
+ * @param memberId the member whose log unnamed subscriptions read, or {@link AdminRequests#ALL}.
  * @param timeout  the limit for one call.
  */
 record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberId, Duration timeout)

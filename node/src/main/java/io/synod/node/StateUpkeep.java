@@ -10,7 +10,7 @@ import io.synod.member.Alarms;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.client.AlarmKind;
 
-/** Submits what the {@link StateLimit} of a member's state machine wants in the log, and passes on its alarm. */
+/** Submits the commands that a state machine's {@link StateLimit} requests, and publishes its alarm. */
 final class StateUpkeep implements Runnable
 {
     private final StateLimit limit;
@@ -25,7 +25,7 @@ final class StateUpkeep implements Runnable
         this.alarms = alarms;
     }
 
-    /** Looks what there is to do. Called again and again, by one thread. */
+    /** Called repeatedly, by one thread. */
     @Override
     public void run()
     {
@@ -45,7 +45,7 @@ final class StateUpkeep implements Runnable
         }
     }
 
-    /** Without a leader a command may wait for room among those of the application, and whoever calls this must not. */
+    /** Uses a new thread, because a submission can block without a leader, and the caller must not. */
     private static void startThread(final Runnable submission)
     {
         Daemon.start("synod-state-upkeep", submission);
@@ -59,7 +59,7 @@ final class StateUpkeep implements Runnable
         }
         catch (final InterruptedException | IllegalStateException | CompletionException ex)
         {
-            // The node is being closed, or the command is lost: the limit says it again when it is still needed.
+            // The node is closing, or the command is lost. The limit returns it again if it is still needed.
         }
     }
 }

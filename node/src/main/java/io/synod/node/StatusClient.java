@@ -45,7 +45,7 @@ public final class StatusClient implements AutoCloseable
     {
     }
 
-    /** A request of the administrator. */
+    /** A blocking administrative request. */
     interface Request<T>
     {
         T send() throws InterruptedException;
@@ -132,7 +132,7 @@ public final class StatusClient implements AutoCloseable
         return changed == null ? null : changed.result();
     }
 
-    /** These methods throw no {@link InterruptedException}: a thread that is interrupted gets what Agrona throws. */
+    /** These methods declare no {@link InterruptedException}, so an interrupt causes Agrona's unchecked exception. */
     static <T> T uninterrupted(final Request<T> request)
     {
         try

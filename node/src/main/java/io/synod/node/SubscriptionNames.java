@@ -3,7 +3,7 @@ package io.synod.node;
 
 import io.synod.protocol.SubscriptionDescriptor;
 
-/** Checks what callers say of a subscription. */
+/** Validates the arguments of {@code subscribe}. */
 final class SubscriptionNames
 {
     private SubscriptionNames()

@@ -40,7 +40,7 @@ public final class SynodClient extends FutureLog
     private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
     private final LogConnector connector;
     private final ClusterLogs logs;
-    /** Null until somebody wants it. */
+    /** Created on first use. */
     private ClusterAdmin admin;
 
     private SynodClient(final ClientConfig config)

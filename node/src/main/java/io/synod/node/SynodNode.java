@@ -58,13 +58,13 @@ public final class SynodNode extends FutureLog
 {
     private final NodeConfig config;
     private final ListenAddress listen;
-    /** With which options it runs now. */
+    /** The options currently in effect. */
     private NodeSetup setup;
     private final NodeProcess process;
-    /** Null if there is none. */
+    /** Null without the option {@code http}. */
     private final MemberPages pages;
     private final ClusterWatch watch;
-    /** Of all appenders of this node. */
+    /** Shared by all appenders of this node. */
     private final SharedChannels channels;
     private final LogHandles handles;
     private final PollingThreads threads;
@@ -73,7 +73,7 @@ public final class SynodNode extends FutureLog
     private final ClusterLogs logs;
     /** Null without the option {@code namedLogs}. */
     private volatile NodeCatalog catalog;
-    /** Null until somebody wants it. */
+    /** Created on first use. */
     private ClusterAdmin admin;
 
     private SynodNode(final NodeSetup setup, final NodeProcess process, final MemberPages pages)

@@ -14,7 +14,7 @@ import org.agrona.ExpandableArrayBuffer;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
 
-/** Reads the first bytes of a log's commands as one file. For one thread, which it blocks. */
+/** Reads the concatenated commands of a log as one file, up to a length. Blocking, and for one thread. */
 final class UploadChannel implements ReadableByteChannel
 {
     /** How long the upload may be unavailable. */

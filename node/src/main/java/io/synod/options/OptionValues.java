@@ -19,7 +19,7 @@ public final class OptionValues
     /** No option is set. */
     public static final OptionValues DEFAULTS = new OptionValues(Map.of());
 
-    /** The label is the name under which the user set the value: that of the option, or a command-line flag. */
+    /** The label is the name under which the user set the value: the option's name, or a command-line flag. */
     private record Setting(String label, Object value)
     {
     }
@@ -157,7 +157,7 @@ public final class OptionValues
         return new OptionValues(changed);
     }
 
-    /** Those of the options that have a different value in another set, sorted by name. */
+    /** The options that have a different value in another set, sorted by name. */
     public List<Change> changesTo(final OptionValues newer, final Collection<Option<?>> options)
     {
         final List<Change> changes = new ArrayList<>();

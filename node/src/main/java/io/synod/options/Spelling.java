@@ -3,7 +3,7 @@ package io.synod.options;
 
 import java.util.Locale;
 
-/** Finds the name that a misspelt one is most similar to. */
+/** Finds the name that is most similar to a misspelled one. */
 final class Spelling
 {
     private static final double MIN_LIKENESS = 0.65;
@@ -31,7 +31,7 @@ final class Spelling
 
     /**
      * 1 for equal names, 0 if they share no letter: twice the length of the longest common subsequence, divided by the
-     * sum of both lengths. The part before the last point may be left out.
+     * sum of both lengths. The prefix up to the last dot may be omitted.
      */
     private static double likeness(final String one, final String other)
     {

@@ -2,19 +2,19 @@
 package io.synod.process;
 
 /**
- * Decides when a leader polls its clients. While entries are under way it waits a moment, so that the next entry holds
- * more commands. An entry costs the same number of system calls whatever its length, so many short ones would keep all
- * members busy.
+ * Decides when a leader polls its clients. While entries are in flight it waits briefly, so that the next entry holds
+ * more commands. An entry costs the same number of system calls regardless of its length, so many short ones would keep
+ * all members busy.
  */
 final class BatchDelay
 {
     /**
-     * Usual wait between two polls. It applies only while at least {@link #ENOUGH_UNDER_WAY} entries are under way.
+     * The usual wait between two polls. It applies only while at least {@link #ENOUGH_UNDER_WAY} entries are in flight.
      */
     static final long GATHER_NS = 100_000L;
     static final int ENOUGH_UNDER_WAY = 4;
 
-    /** With this many entries under way, more commands have probably arrived. A single one is never delayed. */
+    /** With this many entries in flight, more commands have probably arrived. A single command is never delayed. */
     static final int BUSY = 2;
 
     /**

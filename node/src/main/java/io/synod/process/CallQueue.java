@@ -10,8 +10,8 @@ import org.agrona.ErrorHandler;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Calls code of the application, one call after the other, on a daemon thread that exists only while there are calls. A
- * call that blocks delays only its own queue. At most {@link #LIMIT} calls wait; then the oldest are dropped.
+ * Calls application code sequentially, on a daemon thread that exists only while there are calls. A blocking call
+ * delays only its own queue. At most {@link #LIMIT} calls are queued; beyond that the oldest are dropped.
  */
 final class CallQueue
 {

@@ -60,13 +60,13 @@ final class DutyCycle implements Agent
         }
     }
 
-    /** Changes as long as this thread does not stand still. For any thread. */
+    /** A counter that changes unless this thread is stalled. For any thread. */
     long steps()
     {
         return steps.getAcquire();
     }
 
-    /** Where Linux says what this thread does; null elsewhere. */
+    /** This thread's directory in {@code /proc}; null on systems other than Linux. */
     Path threadPath()
     {
         return threadPath;
@@ -86,7 +86,7 @@ final class DutyCycle implements Agent
         final int forced = replicas.force(isIdle);
         if (forced > 0)
         {
-            // The leader waits to hear what is durable now: tell it before the driver's next step.
+            // The leader is waiting for this vote, so queue it before the driver's next iteration.
             replicas.doWork(nanoClock.nanoTime(), epochClock.nanoTime());
         }
         isActive = replicas.takeActive() || moved >= TRANSFER_BYTES;
@@ -95,7 +95,7 @@ final class DutyCycle implements Agent
         {
             return allWork;
         }
-        // Clients may have sent commands, which would wake nobody any more.
+        // Do not sleep: commands may be waiting unpolled, and nothing would wake this thread for them.
         YieldingIdleStrategy.INSTANCE.idle();
         return 1;
     }

@@ -13,15 +13,15 @@ import org.agrona.concurrent.status.AtomicCounter;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Keeps the first fault of a node's threads, which stops all of them. Logs it, and runs the actions for it.
+ * Records the first fault of a node's threads, which stops all of them. It logs the fault, and runs the registered
+ * actions.
  * <p>
- * The fault may be that there is no memory, or that the file of the error log cannot be written. So it is set before
- * anything else is tried, without allocating; and a thread that was started ahead does what is left to do, until there
- * is memory for it.
+ * The fault may be that memory has run out, or that the error log cannot be written. So it is recorded first, without
+ * allocating. A thread that was started in advance does the rest, and retries until there is enough memory.
  */
 final class FaultRegister implements AutoCloseable
 {
-    /** Let go at the first fault, so that there is heap for what follows. In pieces that any collector can place. */
+    /** A heap reserve that is released at the first fault. It is split into pieces that any collector can place. */
     private static final int RESERVE_PIECES = 8;
     private static final int RESERVE_PIECE_LENGTH = 128 << 10;
 
@@ -36,7 +36,7 @@ final class FaultRegister implements AutoCloseable
     private final MappingFault mappingFault = new MappingFault();
     private final AtomicReference<Throwable> first = new AtomicReference<>();
     private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
-    /** Nobody reads it: it is there to be given up. */
+    /** Never read: it exists only to be released. */
     private volatile byte[][] unusedReserve = new byte[RESERVE_PIECES][RESERVE_PIECE_LENGTH];
     private volatile boolean isLogged;
     private volatile boolean isClosed;
@@ -77,7 +77,7 @@ final class FaultRegister implements AutoCloseable
         }
     }
 
-    /** Returns false if that was not possible now. */
+    /** Returns false if logging failed. */
     private boolean log(final Throwable fault)
     {
         try
@@ -88,7 +88,7 @@ final class FaultRegister implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            // The fault counts, and not that it cannot be written down.
+            // Ignored: the original fault is what matters.
             return false;
         }
     }
@@ -134,7 +134,7 @@ final class FaultRegister implements AutoCloseable
         }
     }
 
-    /** Each action has a thread of its own, because it may wait for the thread that had the fault. */
+    /** Each action gets a separate thread, because it may wait for the thread that had the fault. */
     private void start(final Runnable action)
     {
         for (int i = 0; i < MAX_TRIES; i++)

@@ -11,13 +11,13 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
 
 /**
- * Stops an agent at its first exception. AgentRunner would call it again after most exceptions, but no step may follow
- * one that is half done. Also stops it after a fault of another thread of the node: a member whose disk has failed must
- * not go on leading.
+ * Stops an agent at its first exception. AgentRunner would call it again after most exceptions, but no iteration may
+ * follow one that is half done. It also stops the agent after a fault on another thread of the node, because a member
+ * whose disk has failed must not keep leading.
  * <p>
- * An error without any memory left must stop it, too. So the handler is told before anything is allocated. AgentRunner
- * gets nothing but an exception that was made ahead, and then always closes the agent. It would not do so after an
- * {@link Error}, also one of the idle strategy: that is why this one idles, and the runner needs none.
+ * This must work without free memory, so the handler is notified before anything is allocated. AgentRunner only ever
+ * sees a preallocated exception, after which it always closes the agent. It would not do so after an {@link Error},
+ * even one from the idle strategy, so this class does the idling instead of the runner.
  */
 public final class FaultStop implements Agent
 {
@@ -52,7 +52,7 @@ public final class FaultStop implements Agent
         return new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onRunnerError, null, this);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Only this instance is meant.
+    @SuppressWarnings("ReferenceEquality") // Identity is intended.
     private void onRunnerError(final Throwable error)
     {
         if (error != stop)

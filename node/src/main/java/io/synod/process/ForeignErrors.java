@@ -9,9 +9,9 @@ import java.util.Set;
 import org.agrona.ErrorHandler;
 
 /**
- * Limits how many errors clients can add to the log of distinct errors, which has a fixed size. Their messages may hold
- * names sent by clients, and each name would make another entry. So only a few messages of each kind are logged, and
- * all others as one entry. Errors thrown at the same line of code are of one kind.
+ * Limits how many entries clients can add to the distinct error log, which has a fixed size. Error messages may contain
+ * names sent by clients, and each name would create another entry. So only a few messages of each kind are logged, and
+ * the rest share one entry. Errors thrown at the same line of code are of one kind.
  */
 final class ForeignErrors implements ErrorHandler
 {

@@ -4,7 +4,7 @@ package io.synod.process;
 import io.synod.protocol.ConfigException;
 import io.synod.role.Limits;
 
-/** Refuses limits that need more heap than this process has: it would fail soon after its start. */
+/** Rejects limits that need more heap than this process has, because it would fail soon after startup. */
 final class HeapCheck
 {
     private static final int MIB = 1 << 20;
@@ -19,7 +19,7 @@ final class HeapCheck
     {
     }
 
-    /** The tables grow with each session that opens: a member that has no room for all of them does not start. */
+    /** The tables grow as sessions open, so a member without enough heap for all sessions does not start. */
     static void check(final Limits limits, final long heapLength)
     {
         final long tablesLength = tablesLength(limits);
@@ -33,7 +33,7 @@ final class HeapCheck
         }
     }
 
-    /** Heap that is left to the state machine, and to what else is in the process, when all sessions are open. */
+    /** The heap left for the state machine and the rest of the process when all sessions are open. */
     static long heapBeside(final Limits limits)
     {
         return Math.max(0, Runtime.getRuntime().maxMemory() - tablesLength(limits) - HEAP_BESIDE);

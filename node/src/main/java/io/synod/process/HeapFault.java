@@ -4,8 +4,8 @@ package io.synod.process;
 import io.synod.machine.MemoryAdvice;
 
 /**
- * The fault of a node whose process has no memory left. Its cause is the error that the JVM has thrown. It is made
- * ahead, and its text only when somebody reads it, because at the time of the error there is no memory for them.
+ * The fault of a node that has run out of memory; its cause is the JVM's error. It is preallocated, and its message is
+ * built only when it is read, because there is no memory at the time of the error.
  */
 final class HeapFault extends OutOfMemoryError
 {

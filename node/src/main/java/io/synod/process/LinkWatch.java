@@ -20,14 +20,14 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.UnknownSecrets;
 
 /**
- * Finds out in which direction a link is cut. Aeron sends nothing to a member that does not acknowledge, so neither of
- * the two hears the other. But each sends probes to peers that it does not hear: a member that gets a peer's probes,
- * and no reply to its own, knows that what it sends is lost. Also notices a silent peer that uses an unknown secret.
+ * Detects one-way link failures. Aeron sends nothing to a member that does not acknowledge, so neither side hears the
+ * other. But each member probes its silent peers. One that receives a peer's probes, and no reply to its own, knows
+ * that its outgoing datagrams are lost. This class also detects a silent peer that uses an unknown secret.
  */
 final class LinkWatch
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
-    /** A peer that does not hear this member asks in each interval. Longer ago, the link may have been whole. */
+    /** A peer that does not hear this member probes it in each interval. An older probe may predate the failure. */
     private static final long RECENT_NS = INTERVAL_NS * 3 / 2;
     private static final int TIMEOUT_MS = 300;
 
@@ -39,7 +39,7 @@ final class LinkWatch
     private final UnknownSecrets unknownSecrets;
     private final CallQueue calls;
     private long lookedNs;
-    /** What was lost at the last attempt: a member that has just started is late to reply. */
+    /** The previous attempt's result, which must repeat, because a member that has just started replies late. */
     private String lostBefore = "";
 
     LinkWatch(

@@ -16,21 +16,21 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * The file {@code node.dat}: counters and errors of a running node, for tools to read from outside.
+ * The file {@code node.dat}: the counters and errors of a running node, for external tools.
+ *
  * <pre>
  *   0           8         16        20        24        32        40
  *   +-----------+---------+---------+---------+---------+---------+------------------+-----------+-----------+
  *   | "SYNODND1"| pid     | memberId| zero    | startMs | birth   | metadata at 4096 | values    | errors    |
  *   +-----------+---------+---------+---------+---------+---------+------------------+-----------+-----------+
  * </pre>
- * The layout of metadata and values is that of Agrona's CountersManager, that of errors DistinctErrorLog's. The file is
- * made anew at each start: the member does not need its old content.
+ * Metadata and values have the layout of Agrona's CountersManager, and errors the layout of DistinctErrorLog. The file
+ * is recreated at each startup, because the member does not need its old contents.
  * <p>
- * The node itself has all this in memory, and {@link MetricsWriter} copies it into the file.
+ * The node keeps this data in memory, and {@link MetricsWriter} copies it to the file.
  */
 public final class MetricsFile implements AutoCloseable
 {
-    /** Name of the file. */
     public static final String NAME = "node.dat";
 
     private static final long MAGIC = 0x31444E444F4E5953L;
@@ -44,7 +44,7 @@ public final class MetricsFile implements AutoCloseable
     private static final int ERRORS_LENGTH = 256 << 10;
     private static final int LENGTH = METADATA_OFFSET + METADATA_LENGTH + VALUES_LENGTH + ERRORS_LENGTH;
 
-    /** Stays while there are references to it: a tool or a callback may read counters after the node has ended. */
+    /** Never freed explicitly, because a tool or a callback may read counters after the node has stopped. */
     private final UnsafeBuffer buffer;
     /** Null if this is another process that only reads. */
     private final MetricsWriter writer;
@@ -55,7 +55,7 @@ public final class MetricsFile implements AutoCloseable
         this.writer = writer;
     }
 
-    /** Makes the file of a node that starts, all zero but for the header. Close it when the node has ended. */
+    /** Creates the file for a starting node, zeroed except for the header. Close it when the node has stopped. */
     public static MetricsFile create(final Path directory, final int memberId)
     {
         final Path path = directory.resolve(NAME);
@@ -102,8 +102,8 @@ public final class MetricsFile implements AutoCloseable
     }
 
     /**
-     * Whether the process that made the file lives. Does not depend on the wall clock, which may have been set. False
-     * also if that is not known: without /proc, and for files of the first release.
+     * Whether the process that created the file is alive. This does not depend on the wall clock, which may have been
+     * adjusted. False if it cannot be determined: without /proc, and for files of the first release.
      */
     public boolean isSurelyRunning()
     {
@@ -111,10 +111,7 @@ public final class MetricsFile implements AutoCloseable
         return birth != 0 && birth == birthOf(pid());
     }
 
-    /**
-     * Start of a process in clock ticks after the start of the system. A later process with the same pid has another
-     * one.
-     */
+    /** A process's start time in clock ticks since boot. It distinguishes processes with the same pid. */
     private static long birthOf(final long pid)
     {
         try
@@ -163,7 +160,7 @@ public final class MetricsFile implements AutoCloseable
         return new UnsafeBuffer(buffer, METADATA_OFFSET + METADATA_LENGTH + VALUES_LENGTH, ERRORS_LENGTH);
     }
 
-    /** Writes the last figures, unless the disk stands still. Buffers that others hold stay readable. */
+    /** Writes the final values, unless the disk is stalled. Buffers that others hold stay readable. */
     @Override
     public void close()
     {

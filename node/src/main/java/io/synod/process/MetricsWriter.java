@@ -15,10 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Copies memory into a file ten times a second, by calls on a thread of its own. Were the file mapped, a store could
- * wait for the disk in the middle of Java code: the first one after each time that the system has written the page out.
- * Java cannot pause such a thread, so with a disk that stands still the next garbage collection would stop the whole
- * process.
+ * Copies memory to a file ten times a second, with write calls on a dedicated thread. With a mapped file, the first
+ * store after each writeback could block on the disk in the middle of Java code. Such a thread cannot reach a
+ * safepoint, so a stalled disk would freeze the whole process at the next garbage collection.
  */
 final class MetricsWriter implements AutoCloseable
 {
@@ -28,7 +27,7 @@ final class MetricsWriter implements AutoCloseable
 
     private final ByteBuffer memory;
     private final UnsafeBuffer values;
-    /** What the file has. */
+    /** A copy of the file's contents. */
     private final ByteBuffer written;
     private final UnsafeBuffer writtenValues;
     private final FileChannel file;
@@ -46,10 +45,10 @@ final class MetricsWriter implements AutoCloseable
     }
 
     /**
-     * Makes a file with all of the memory, and from then on writes what changes. The memory must be whole blocks of 4
-     * KiB.
+     * Creates a file with all of the memory, and then keeps writing the changes. The memory must consist of whole 4 KiB
+     * blocks.
      *
-     * @throws IOException if there is such a file, or no room for it.
+     * @throws IOException if the file exists, or there is no space for it.
      */
     static MetricsWriter start(final Path path, final ByteBuffer memory, final String threadName) throws IOException
     {
@@ -93,7 +92,7 @@ final class MetricsWriter implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            // No memory now, or no room, or the disk fails: others say so. The next attempt may succeed.
+            // Out of memory or space, or a disk failure, which others report. The next attempt may succeed.
             return;
         }
     }
@@ -109,7 +108,7 @@ final class MetricsWriter implements AutoCloseable
     {
         for (int i = offset; i < offset + length; i += Long.BYTES)
         {
-            // Each value as a whole.
+            // Copies each value atomically.
             writtenValues.putLong(i, values.getLongVolatile(i));
         }
         written.clear().position(offset).limit(offset + length);
@@ -119,7 +118,7 @@ final class MetricsWriter implements AutoCloseable
         }
     }
 
-    /** Writes the last changes, but does not wait long for a disk that stands still. */
+    /** Writes the last changes, but does not wait long for a stalled disk. */
     @Override
     public void close()
     {

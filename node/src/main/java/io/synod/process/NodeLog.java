@@ -21,14 +21,16 @@ import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 
 /**
- * Writes events of a node to {@link System.Logger}: its start and end, changes of the leader, refusals and errors.
- * Writes nothing while all is well.
+ * Logs a node's events to {@link System.Logger}: startup and shutdown, leader changes, rejections and errors. It logs
+ * nothing during normal operation.
  */
 final class NodeLog
 {
     private static final String LOGGER = "io.synod";
 
-    /** Time without a leader, or without all members, before that is logged. A normal start or fail-over is quicker. */
+    /**
+     * How long a missing leader or member is tolerated before it is logged. A normal startup or failover is quicker.
+     */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** After this long something is wrong, not merely late. */
@@ -65,15 +67,15 @@ final class NodeLog
     /** The newest first. */
     private volatile List<LeaderChange> changes = List.of();
     private long startNs;
-    /** The last time at which there was a leader, or there could be none because members were missing. */
+    /** The last time at which there was a leader, or the cluster was still waiting for members. */
     private long ledNs;
 
     /**
-     * Writes nothing yet.
+     * Logs nothing yet.
      *
-     * @param reasonToWait why the member waits for others before it takes part; null if it does not have to.
-     * @param advice       for people whose members do not meet.
-     * @param refusedFrom  the sender of the last datagram that was refused.
+     * @param reasonToWait why the member waits for others before it participates; null if it need not wait.
+     * @param advice       for operators whose members cannot find each other.
+     * @param refusedFrom  the sender of the last rejected datagram.
      * @param calls        calls the logger, which may block.
      */
     NodeLog(
@@ -103,7 +105,7 @@ final class NodeLog
         write(Level.INFO, "started, " + what);
     }
 
-    /** Everybody who reaches the member can do everything. */
+    /** Warns that anyone who can reach the member has full access. */
     void onOpen(final String endpoint, final boolean hasKeys)
     {
         write(Level.WARNING, "is open to anyone who can reach " + endpoint + ": they can read the log, append, and " +
@@ -117,7 +119,7 @@ final class NodeLog
         write(Level.INFO, event);
     }
 
-    /** The last changes of the leader, the newest first. For any thread. */
+    /** The latest leader changes, newest first. For any thread. */
     List<LeaderChange> leaderChanges()
     {
         return changes;
@@ -138,7 +140,7 @@ final class NodeLog
             (isOwn(metrics.get(Metric.LEADER_BALLOT)) ? ": transferring leadership first" : ""));
     }
 
-    /** Writes what has changed. */
+    /** Logs what has changed. */
     void look(final long nowNs)
     {
         if (duty.takesPart())
@@ -164,7 +166,7 @@ final class NodeLog
         for (String error = errors.next(); error != null; error = errors.next())
         {
             write(Level.WARNING, "error: " + error);
-            // So that its age is that of the last new error.
+            // Resets the alarm's age to that of the newest error.
             metrics.alarms().clear(AlarmKind.ERRORS);
             metrics.alarms().raise(AlarmKind.ERRORS, error);
         }
@@ -180,7 +182,7 @@ final class NodeLog
         final Set<AlarmKind> raised = EnumSet.noneOf(AlarmKind.class);
         for (final Alarm alarm : metrics.alarms().now())
         {
-            // Errors have a line each.
+            // Errors are logged separately.
             if (alarm.kind() != AlarmKind.ERRORS && raised.add(alarm.kind()) && !toldAlarms.contains(alarm.kind()))
             {
                 write(Level.WARNING, alarm.kind().found() + ": " + alarm.cause() + ". What to do: " +
@@ -253,7 +255,7 @@ final class NodeLog
         isJournalFull = isFull;
     }
 
-    /** Why the next file of the journal cannot be made. */
+    /** Why the journal's next file cannot be created. */
     static String reasonToRefuse(final Alarms alarms)
     {
         return alarms.isRaised(AlarmKind.FEW_DESCRIPTORS) && !alarms.isRaised(AlarmKind.DISK_FULL) ?
@@ -266,7 +268,7 @@ final class NodeLog
         return ballot != Ballot.NONE && Ballot.memberId(ballot) == memberId;
     }
 
-    /** Writes how the node has ended, and gives the logger some time for it. The fault is null if there was none. */
+    /** Logs how the node stopped, and waits briefly for the logger. The fault is null if there was none. */
     void onEnd(final Throwable fault)
     {
         if (fault == null)
@@ -294,8 +296,8 @@ final class NodeLog
     }
 
     /**
-     * Logs refusals of one kind: the first at once, then at most once a minute, because refused clients try again and
-     * again.
+     * Logs rejections of one kind: the first immediately, then at most once a minute, because rejected clients keep
+     * retrying.
      */
     private final class RefusalCount
     {

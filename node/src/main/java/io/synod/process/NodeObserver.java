@@ -16,8 +16,8 @@ import io.synod.protocol.Ballot;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * A thread that reads the metrics of a member fifty times a second, and tells listeners and the log what has changed.
- * It costs the member's own threads nothing.
+ * A thread that reads a member's metrics fifty times a second, and reports changes to listeners and the log. It adds no
+ * work to the member's own threads.
  */
 final class NodeObserver implements AutoCloseable
 {
@@ -61,28 +61,25 @@ final class NodeObserver implements AutoCloseable
         thread.start();
     }
 
-    /** Gives a listener the leader's ballot or {@link Ballot#NONE} whenever that changes, on a thread of its own. */
+    /** Calls a listener with the leader's ballot or {@link Ballot#NONE} on each change, on a separate thread. */
     void onLeaderChange(final LongConsumer listener)
     {
         leaderWatches.add(new LeaderWatch(listener, new CallQueue(listenerThreadName, errors)));
     }
 
-    /** How long the replica's thread has made no step. */
+    /** How long the replica thread has been stalled. */
     long stalledNs()
     {
         return stalls.stalledNs();
     }
 
-    /** Has this thread run an action fifty times a second until the node ends. The action must not block. */
+    /** Runs an action on this thread fifty times a second, until the node stops. The action must not block. */
     void onLook(final Runnable look)
     {
         looks.add(look);
     }
 
-    /**
-     * Call this when the node's threads have ended. Passes on the last changes, and gives the logger some time to
-     * write.
-     */
+    /** Call this when the node's threads have stopped. Reports the last changes, and waits briefly for the logger. */
     @Override
     public void close()
     {
@@ -110,7 +107,7 @@ final class NodeObserver implements AutoCloseable
             }
             catch (final Throwable ex)
             {
-                // For instance there was no memory for a listener's thread. The next attempt may succeed.
+                // For example, there was no memory for a listener's thread. The next attempt may succeed.
                 report(ex);
             }
             if (!isLast)
@@ -130,7 +127,7 @@ final class NodeObserver implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            // No memory, or no room on the disk of the error log: this thread must live to tell the end.
+            // Out of memory or disk space. This thread must survive to log the shutdown.
             return;
         }
     }
@@ -156,7 +153,7 @@ final class NodeObserver implements AutoCloseable
         log.look(nowNs);
     }
 
-    /** One listener, with the ballot that it was told last. */
+    /** One listener, with the last ballot that it was given. */
     private static final class LeaderWatch
     {
         private final LongConsumer listener;

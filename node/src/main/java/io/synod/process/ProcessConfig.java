@@ -11,8 +11,8 @@ import io.synod.member.MemberConfig;
 /**
  * The configuration of a node's process.
  *
- * @param idleStrategies makes one for each thread.
- * @param divergences    makes the exception for members whose states differ.
+ * @param idleStrategies creates one for each thread.
+ * @param divergences    creates the exception for members whose states differ.
  */
 public record ProcessConfig(
     MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences,

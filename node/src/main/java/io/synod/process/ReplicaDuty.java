@@ -18,8 +18,8 @@ final class ReplicaDuty
     private static final int FRAGMENT_LIMIT = 256;
 
     /**
-     * Limit for frames of clients. Commands polled together become one entry, which costs about the same for one as for
-     * many.
+     * The limit for client frames. Commands polled together become one entry, whose cost hardly depends on their
+     * number.
      */
     private static final int CLIENT_FRAGMENT_LIMIT = 512;
 

@@ -13,12 +13,12 @@ import io.synod.transport.aeron.ProbeResponder;
 import io.synod.transport.client.AlarmKind;
 
 /**
- * Notices a disk that does not answer. The replica's thread writes to files, so it may stand still with the disk, and
- * the media driver with it. Then this looks for probes in its place, and the member can still say what is wrong.
+ * Detects a stalled disk. The replica thread writes to files, so it may stall with the disk, and the media driver with
+ * it. This class then reads probes in the driver's place, so that the member can still report the problem.
  * <p>
- * All threads write by calls, never by stores into a mapped file: Java cannot pause a thread that waits there, and
- * would stand still at the next garbage collection. What is left is a read of a mapped part of the journal that is not
- * in memory, if the disk does not even read.
+ * All threads write with system calls, never with stores into a mapped file. A thread blocked in such a store cannot
+ * reach a safepoint, so the JVM would freeze at the next garbage collection. That can still happen when a thread reads
+ * a mapped part of the journal that is not in memory, and the disk's reads hang too.
  */
 final class StallWatch
 {
@@ -42,7 +42,7 @@ final class StallWatch
         durableNs = nowNs;
     }
 
-    /** To be called often, by a thread that does not wait for the disk. */
+    /** Call this often, on a thread that never blocks on the disk. */
     void look(final long nowNs)
     {
         final long stepsNow = cycle.steps();
@@ -73,7 +73,7 @@ final class StallWatch
         }
     }
 
-    /** How long the replica's thread has made no step. For any thread. */
+    /** How long the replica thread has been stalled. For any thread. */
     long stalledNs()
     {
         return Math.max(0, System.nanoTime() - stepNs - NodeObserver.INTERVAL_NS);
@@ -90,8 +90,8 @@ final class StallWatch
     }
 
     /**
-     * Whether Linux says that a thread waits for a device. One that stands still for another reason, such as a state
-     * machine that takes long, does not. Where nobody can tell, the disk is the likely cause.
+     * Whether Linux reports that a thread is blocked on a device. That is not so for other stalls, such as a slow state
+     * machine. Without that information, the disk is assumed to be the cause.
      */
     private static boolean isWaitingForDisk(final Path thread)
     {

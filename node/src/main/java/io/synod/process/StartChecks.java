@@ -19,10 +19,7 @@ import io.synod.protocol.ConfigException.Prospect;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.ListenAddress;
 
-/**
- * Finds mistakes in the configuration at the start, with better messages than the journal or the media driver would
- * give.
- */
+/** Detects configuration mistakes at startup, with better messages than the journal or the media driver would give. */
 final class StartChecks
 {
     private StartChecks()
@@ -48,7 +45,7 @@ final class StartChecks
                 " may not write to its parent; create it for this user, or choose another directory" : problem));
     }
 
-    /** Refuses a directory of another user. Later that would look like a failed disk. */
+    /** Rejects a directory that belongs to another user, which would later look like a disk failure. */
     static void checkRights(final Path dataDirectory)
     {
         if (!Files.exists(dataDirectory))

@@ -10,8 +10,8 @@ import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Idles as configured for a while after the last work, and then sleeps until another thread has some. If there are more
- * threads than processors, each that only yields delays the others: the appliers of followers have little to do.
+ * Idles as configured for a while after the last work, and then sleeps until another thread wakes it. With more threads
+ * than cores, a thread that only yields delays the others, and followers' appliers have little to do.
  */
 final class WokenIdleStrategy implements IdleStrategy
 {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The parts that a node has once in its process, however many logs it serves: media driver, threads, faults, metrics.
+ * The parts that exist once per node, however many logs it serves: media driver, threads, faults and metrics.
  *
  * <pre>
- *   NodeProcess ---&gt; DutyCycle   the replica's thread: TransportDriver, then MemberDuty
- *        |  \----&gt; the threads of the member's syncer, feeder and applier, each behind a FaultStop
+ *   NodeProcess ---&gt; DutyCycle   the replica thread: TransportDriver, then MemberDuty
+ *        |  \----&gt; the threads of the member's syncer, feeder and applier, each wrapped in a FaultStop
  *        v
- *   FaultRegister   MetricsFile   NodeObserver: reads the metrics; tells NodeLog, and listeners in a CallQueue each
+ *   FaultRegister   MetricsFile   NodeObserver: reads the metrics; notifies NodeLog and listeners (a CallQueue each)
  * </pre>
  *
  * May import: member and everything below it.

@@ -19,8 +19,8 @@ import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * Sends a backup of a member's log to a client that asks for one: one at a time, because the log is not truncated
- * meanwhile. For a thread that may wait for the disk. Each call does a bounded amount of work.
+ * Sends backups of a member's log to clients, one at a time, because the log is not truncated meanwhile. Runs on a
+ * thread that may block on the disk. Each call does a bounded amount of work.
  */
 @Internal
 public final class BackupSender implements AutoCloseable
@@ -28,7 +28,7 @@ public final class BackupSender implements AutoCloseable
     private static final int PARTS_PER_TURN = 8;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** How much lost time a client may make up for after it could not take a part. */
+    /** How far the rate limit lets a client catch up after back pressure. */
     private static final long BURST_NS = SECOND_NS / 100;
 
     /** What a client has asked for. */
@@ -57,16 +57,16 @@ public final class BackupSender implements AutoCloseable
     private long position;
     private long dueNs;
     private int refusal;
-    /** The last request that was served or refused: a client may have asked again meanwhile. */
+    /** The last request that was served or rejected, so that a late retry of it is ignored. */
     private Request done;
     private long whole;
 
     /**
-     * Creates a sender without work.
+     * Creates an idle sender.
      *
-     * @param isMachineHosted whether this member hosts a state machine, so that a snapshot without one is of no use.
+     * @param isMachineHosted whether this member hosts a state machine, so that snapshots must include its state.
      * @param wallClockMs     milliseconds since 1970.
-     * @param maxPartLength   most bytes that are sent at once.
+     * @param maxPartLength   the maximum number of bytes in one message.
      */
     public BackupSender(
         final Parts parts,
@@ -83,8 +83,8 @@ public final class BackupSender implements AutoCloseable
     }
 
     /**
-     * Begins a backup once {@code leastSlot} is decided, unless this one is under way. Refuses it if another client is
-     * getting one.
+     * Starts a backup once {@code leastSlot} is decided, unless the same one is in progress. Rejects the request if
+     * another client is getting a backup.
      */
     public void start(
         final long connectionId,
@@ -100,7 +100,7 @@ public final class BackupSender implements AutoCloseable
         }
         else if (request != null && request.connectionId != connectionId)
         {
-            // If there is no room for the refusal, the client asks again.
+            // If the rejection is back-pressured, the client asks again.
             outbox.sendBackupPart(backupId, 0, Refusals.BACKUP_LIMIT, piece, 0, 0);
         }
         else if (!isSame(request, connectionId, backupId) && !isSame(done, connectionId, backupId))
@@ -181,7 +181,7 @@ public final class BackupSender implements AutoCloseable
             sent++;
             if (source.isComplete())
             {
-                // At once: a client that has all leaves before the rate would allow another part.
+                // Finish now: a client that has everything disconnects before the rate would allow another part.
                 whole += request.backupId > RequestInbox.PROVISIONAL_BACKUPS ? 0 : 1;
                 end();
                 return sent;
@@ -190,7 +190,7 @@ public final class BackupSender implements AutoCloseable
         return sent;
     }
 
-    /** Number of backups that were sent to their ends or, if they were provisional, confirmed. */
+    /** The number of backups that were sent completely or, if provisional, confirmed. */
     public long whole()
     {
         return whole;
@@ -198,7 +198,7 @@ public final class BackupSender implements AutoCloseable
 
     private BackupSource begin(final long decidedThrough) throws IOException
     {
-        // The replica's thread may be truncating now: ask where the log begins when it is told to stop that.
+        // The replica thread may be truncating right now, so hold the log first, and then read its start again.
         parts.mailbox.backupSlot = parts.log.firstSlotKept();
         final long firstSlot = parts.log.firstSlotKept();
         final SnapshotReader snapshot =

@@ -9,9 +9,7 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 
-/**
- * Chooses the snapshot of a backup. A log can be restored to each command behind it, so an older one is of more use.
- */
+/** Chooses the snapshot of a backup. A log can be restored to any command after it, so an older one is more useful. */
 final class BackupSnapshot
 {
     private BackupSnapshot()
@@ -19,8 +17,8 @@ final class BackupSnapshot
     }
 
     /**
-     * Opens the oldest sound snapshot that fits a log with these first and last slots; null if there is none. If a
-     * machine is needed, snapshots without its state are passed over. Any damage found is reported.
+     * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. If a
+     * state machine is needed, snapshots without its state are skipped. Any damage found is reported.
      */
     static SnapshotReader open(
         final SnapshotStore store,

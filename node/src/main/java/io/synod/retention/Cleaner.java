@@ -5,15 +5,15 @@ import io.synod.protocol.Slot;
 import io.synod.replica.Replica;
 
 /**
- * Deletes what the retention no longer keeps in a log that grows too slowly for its regular snapshots: commands that
- * have expired, files beyond the cap, and files that new options have made unnecessary.
+ * Enforces the retention in a log that grows too slowly for its regular snapshots. It deletes expired commands, files
+ * beyond the cap, and files that new options have made unnecessary.
  * <p>
- * Expired commands are first truncated for readers. Their file is closed if it is still appended to, and is removed
- * when all its commands have expired. In between, the replica may sleep until {@link #restNs}.
+ * Expired commands are first hidden from readers. Their file is closed if it is still being appended to, and is deleted
+ * once all its commands have expired. In between, the replica may sleep for {@link #restNs}.
  */
 final class Cleaner extends KeeperPart
 {
-    /** Commands are deleted this long after the oldest has expired, and no more often, so that several go together. */
+    /** The delay after the oldest command expires, and the minimum interval, so that deletions are batched. */
     static final long DELAY_NS = 5_000_000_000L;
 
     private static final long LOOK_NS = 100_000_000L;
@@ -88,7 +88,7 @@ final class Cleaner extends KeeperPart
         return erase() || hasWorked ? 1 : 0;
     }
 
-    /** Changes with everything but time that can allow a deletion. */
+    /** A fingerprint of everything, except time, that can make a deletion possible. */
     private long state()
     {
         final long applied = machine == null ? 0 : machine.appliedThrough();
@@ -167,7 +167,7 @@ final class Cleaner extends KeeperPart
         return true;
     }
 
-    /** A busy log recycles its files, and loses that advantage only once in each delay. */
+    /** Erases truncated files, at most once per delay, so that a busy log can still recycle most of them. */
     private boolean erase()
     {
         if (untilErasureNs() > 0)
@@ -209,7 +209,7 @@ final class Cleaner extends KeeperPart
         return Math.max(LOOK_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
     }
 
-    /** Expired commands that something holds need no deadline, because whatever releases them wakes the replica. */
+    /** Expired commands that are still held need no deadline, because their release wakes the replica. */
     private long restUntilExpiryNs()
     {
         final long untilNs = untilExpiryNs();

@@ -4,16 +4,16 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 
 /**
- * How fast a log takes room on its disk, measured over some minutes. A log that is truncated now and then grows and
- * shrinks in turns; so the peaks of both halves of that time are compared, which are equal if truncation keeps pace.
+ * Estimates how fast a log's disk usage grows, over several minutes. Periodic truncation makes usage a sawtooth, so
+ * this compares the peaks in the two halves of the window, which are equal if truncation keeps up.
  */
 @Internal
 public final class DiskGrowth
 {
-    /** It was not measured for long enough. */
+    /** There are not enough measurements yet. */
     public static final long UNKNOWN = -1;
 
-    /** Number of measurements that count; with one each 5 s these are 10 minutes. */
+    /** The number of measurements used: 10 minutes at one every 5 s. */
     static final int WINDOW = 120;
 
     /** Number of measurements before there is a result: 2 minutes. */
@@ -26,7 +26,7 @@ public final class DiskGrowth
     private final long[] used = new long[WINDOW];
     private long count;
 
-    /** Adds a measurement: the bytes appended since the log began, and those that it and the snapshots take now. */
+    /** Adds a measurement: the total bytes ever appended, and the current size of the log and its snapshots. */
     public void add(final long nowNs, final long appendedBytes, final long usedBytes)
     {
         final int i = (int)(count % WINDOW);
@@ -54,9 +54,9 @@ public final class DiskGrowth
     }
 
     /**
-     * How fast the disk fills up, in bytes a second; {@link #UNKNOWN} at the start. It is 0 if truncation keeps pace: a
-     * log may grow, and yet be truncated before there is no room. The retention is null if the log is never truncated;
-     * {@code logLength} is the bytes that are kept now.
+     * How fast the disk fills up, in bytes per second; {@link #UNKNOWN} at first. It is 0 if the log will be truncated
+     * before the disk is full. The retention is null if the log is never truncated; {@code logLength} is its current
+     * size.
      */
     public long filledPerSecond(final RetentionConfig retention, final long logLength, final long freeBytes)
     {
@@ -69,7 +69,7 @@ public final class DiskGrowth
         return logLength <= greatestLength && greatestLength - logLength < freeBytes ? 0 : usedPerSecond;
     }
 
-    /** How many bytes long the log gets before it is truncated; 0 if it never is, which a null retention stands for. */
+    /** The size in bytes that the log reaches before it is truncated; 0 if the retention is null (no truncation). */
     public long greatestLength(final RetentionConfig retention)
     {
         return retention == null ? 0 : retention.greatestLength(count == 0 ? 0 : appendedPerSecond());

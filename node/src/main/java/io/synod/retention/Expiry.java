@@ -6,8 +6,8 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.SlotSearch;
 
 /**
- * Finds the commands that are older than {@code retention.age}. Entries without commands, such as those of elections
- * and sessions, never expire by themselves: they are deleted with the commands around them.
+ * Finds the commands that are older than {@code retention.age}. Entries without commands, such as elections and
+ * sessions, do not expire on their own: they are deleted with the commands around them.
  */
 final class Expiry extends KeeperPart
 {
@@ -17,7 +17,7 @@ final class Expiry extends KeeperPart
     private long searchedTimeNs;
     private long searchedSequence;
 
-    /** The time of the oldest command while the log begins at this slot. */
+    /** Caches the time of the oldest command, valid while the log starts at this slot. */
     private long knownFirstSlot = Slot.NONE;
     private long oldestTimeNs;
 

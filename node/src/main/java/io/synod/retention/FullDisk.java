@@ -8,15 +8,15 @@ import io.synod.protocol.Slot;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * Truncates the log of a member whose disk has no room for the next file of it. Such a log cannot grow until a second
- * snapshot is due. So it is truncated behind the newest one, as soon as every byte of that was read back from the disk.
- * If that removes nothing, another one is taken at once, in the place of those before it.
+ * Truncates the log of a member whose disk has no space for the next journal file. Such a log cannot grow until a
+ * second snapshot is due. So it is truncated up to the newest snapshot, once that has been read back and verified. If
+ * that frees nothing, a new snapshot is taken immediately, replacing the older ones.
  */
 final class FullDisk extends KeeperPart
 {
     private static final long INTERVAL_NS = 50_000_000L;
 
-    /** A snapshot may find no room either. */
+    /** The retry interval, because a snapshot may not fit either. */
     private static final long RETRY_NS = 1_000_000_000L;
 
     private final Truncation truncation;
@@ -42,7 +42,7 @@ final class FullDisk extends KeeperPart
         lookedNs = nowNs;
         if (!truncation.isPossible(replica.decidedThrough()))
         {
-            // No snapshot helps.
+            // A snapshot would not help.
             return 0;
         }
         final List<SnapshotInfo> snapshots = store.list();
@@ -70,7 +70,7 @@ final class FullDisk extends KeeperPart
         return taker.startInPlaceOfOlder(soundSlot) ? 1 : 0;
     }
 
-    /** The store does not list a damaged one any more: then the one before it counts, or another one is taken. */
+    /** The store unlists a damaged snapshot, so the previous one is used, or a new one is taken. */
     private void check(final SnapshotInfo newest)
     {
         try

@@ -8,24 +8,26 @@ import io.synod.machine.HostedState;
 @Internal
 public interface HostedSnapshots
 {
-    /** Asks for a snapshot behind a slot that the machine has not passed yet. */
+    /** Requests a snapshot at a slot that the machine has not passed yet. */
     void request(long slot);
 
-    /** The snapshot that was asked for; null until it is there, and after it was returned once. */
+    /** Returns the requested snapshot, once; null before it is ready and afterward. */
     HostedState poll();
 
-    /** Whether the machine was asked, and takes no snapshots: then the log must be kept whole. */
+    /** Whether a request has shown that the machine does not support snapshots, so the whole log must be kept. */
     boolean isUnsupported();
 
-    /** Whether the machine could apply no commands while its last snapshot was written. False before the first one. */
+    /** Whether writing the last snapshot blocked the machine from applying commands. False before the first one. */
     boolean isHeldByWriting();
 
     /** The last slot that the machine has applied; 0 if there is none. */
     long appliedThrough();
 
-    /** A snapshot that {@link #poll} returned is written. Any thread may call this. */
+    /** Called when a snapshot from {@link #poll} has been written. Any thread may call this. */
     void onWritten();
 
-    /** Makes the machine go on from the newest stored snapshot, that of this slot: the log before it is truncated. */
+    /**
+     * Makes the machine restore the newest stored snapshot, which is at this slot, because the log before it is gone.
+     */
     void restore(long slot);
 }

@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import io.synod.replica.Replica;
 import io.synod.snapshot.SnapshotStore;
 
-/** What the parts of a {@link LogKeeper} work with. */
+/** The dependencies that the parts of a {@link LogKeeper} share. */
 abstract class KeeperPart
 {
     final Replica replica;
     final KeptLog log;
-    /** Null if the member hosts none. */
+    /** Null if the member hosts no state machine. */
     final HostedSnapshots machine;
     final SnapshotStore store;
     final SnapshotMailbox mailbox;

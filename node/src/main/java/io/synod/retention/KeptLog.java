@@ -39,12 +39,12 @@ public interface KeptLog
     long firstSlotKept();
 
     /**
-     * The position from which on the journal has all records since a replicated time, which is in nanoseconds since
-     * 1970; 0 if that is not known.
+     * The position from which the journal has all records since a replicated time, in nanoseconds since 1970; 0 if that
+     * is not known.
      */
     long positionFrom(long timeNs);
 
-    /** The sequence of the first command behind a slot: at least 1, or {@link #UNKNOWN}. */
+    /** The sequence of the first command after a slot: at least 1, or {@link #UNKNOWN}. */
     long sequenceBehind(long slot);
 
     /** Removes old slots, as far as whole files can be removed. Keeps the records from {@code neededPosition} on. */
@@ -62,13 +62,13 @@ public interface KeptLog
     /** Deletes all copies of the records in truncated files. */
     void eraseTruncated();
 
-    /** Whether {@link #truncate} would remove anything: that takes a whole file that is old enough. */
+    /** Whether {@link #truncate} would remove anything, which requires a whole file that is old enough. */
     default boolean isTruncatable(final long throughSlot, final long neededPosition)
     {
         return false;
     }
 
-    /** Whether the disk has no room for the next file of the log. Commands may still fit into the last one. */
+    /** Whether the disk has no space for the log's next file. Commands may still fit into the last one. */
     default boolean isOutOfRoom()
     {
         return false;
@@ -77,6 +77,6 @@ public interface KeptLog
     /** Leaves this many bytes free on the disk when new files are made. */
     default void leave(final long bytes)
     {
-        // A log that never takes more than its share.
+        // By default the log does not compete for disk space.
     }
 }

@@ -3,26 +3,26 @@ package io.synod.retention;
 
 import io.synod.annotation.Internal;
 
-/** Why a member removes nothing of its log now. */
+/** Why a member is not truncating its log. */
 @Internal
 public enum LogHold
 {
-    /** It does, or will when the next snapshot is written. */
+    /** Nothing prevents truncation, though it may wait for the next snapshot. */
     NOTHING(""),
 
-    /** Nobody has said that anything may go. */
+    /** No retention limit is set, and no commands were released. */
     WHOLE_LOG("it retains its entire log: to delete old commands, set retention.bytes and restart it"),
 
-    /** The hosted state machine cannot go on without the whole log. */
+    /** The state machine takes no snapshots, so it needs the whole log. */
     MACHINE("it retains its entire log, because its state machine takes no snapshots"),
 
-    /** What the options ask for fills the disk. */
+    /** The retention options require the rest of the log. */
     OPTIONS("retention.bytes or retention.age retains the rest of its log: lower them, and restart it"),
 
     /** A named subscription or a backup needs it, or an application has not released it. */
     READERS("a named subscription, a backup or an application still needs its log: see 'synod subscriptions'"),
 
-    /** Files are removed as a whole. */
+    /** Only whole files can be deleted, and the last ones are in use. */
     LAST_FILES("its log is already at its minimum size: the disk is too small, or other files are filling it");
 
     private static final LogHold[] ALL = values();
@@ -34,7 +34,7 @@ public enum LogHold
         this.reason = reason;
     }
 
-    /** For people, with what to do. Empty if nothing is wrong. */
+    /** A message for operators, with advice. Empty if nothing is wrong. */
     public String reason()
     {
         return reason;

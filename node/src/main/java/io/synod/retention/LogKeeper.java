@@ -15,14 +15,14 @@ import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
- * The replica thread's part of keeping the log short: takes snapshots, truncates the log behind the older of the two
- * newest ones or, if that would take too long, behind one that was read back, and gets a snapshot from a peer if the
- * log of none reaches back far enough.
+ * The replica thread's part of log retention. It takes snapshots, and truncates the log up to the older of the two
+ * newest or, if it cannot wait for two, up to one that was verified. It fetches a snapshot from a peer if no peer's log
+ * reaches back far enough.
  */
 @Internal
 public final class LogKeeper extends KeeperPart
 {
-    /** Finding out what holds the log takes a search in it. */
+    /** Limits how often {@link #hold} is recomputed, which needs a search of the log. */
     private static final long HOLD_INTERVAL_NS = 1_000_000_000L;
 
     private RetentionConfig config;
@@ -41,7 +41,7 @@ public final class LogKeeper extends KeeperPart
     private long lookedPosition;
     private List<SnapshotInfo> lookedSnapshots = List.of();
 
-    /** What a keeper works with. The machine is null if the member hosts none. */
+    /** A keeper's dependencies. The machine is null if the member hosts none. */
     public record Parts(
         Replica replica,
         KeptLog log,
@@ -78,7 +78,7 @@ public final class LogKeeper extends KeeperPart
         cover.share(turns);
     }
 
-    /** Keeps more or less of the log from now on, and at most {@code maxBytes}: see {@link SizeCap}. */
+    /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
     public void retain(final RetentionConfig newConfig, final long maxBytes)
     {
         // A state machine keeps the safety of two snapshots unless an operator has changed the limits.
@@ -92,13 +92,13 @@ public final class LogKeeper extends KeeperPart
         heldNs -= HOLD_INTERVAL_NS;
     }
 
-    /** The messages with which members pass snapshots on. */
+    /** The inbox for snapshot transfer messages. */
     public SnapshotInbox inbox()
     {
         return fetch;
     }
 
-    /** Does what is due. */
+    /** Does the work that is due. */
     public int work(final long nowNs)
     {
         released.work(nowNs);
@@ -118,7 +118,7 @@ public final class LogKeeper extends KeeperPart
         {
             return 0;
         }
-        // A full disk is looked at, a released sequence repeated, and the hold brought up to date, once a second.
+        // Once a second: check a full disk, repeat the released sequence, and update the hold.
         final boolean isHoldOld = heldPosition != log.tailPosition();
         final long restNs =
             log.isOutOfRoom() || released.isRepeated() || isHoldOld ? HOLD_INTERVAL_NS : Replica.UNTIL_WOKEN;
@@ -126,8 +126,8 @@ public final class LogKeeper extends KeeperPart
     }
 
     /**
-     * New files of the log must not take the room that the next snapshot needs. On a full disk that is mostly what an
-     * older one had, and it is free while the new one is written.
+     * Keeps new journal files from using the space that the next snapshot needs. On a full disk that is mostly the
+     * space of an older snapshot, which is free while the new one is written.
      */
     private void leaveRoom()
     {
@@ -141,8 +141,8 @@ public final class LogKeeper extends KeeperPart
     }
 
     /**
-     * Says that this member's application no longer needs the commands up to a sequence, inclusive; 0 if it has
-     * released none. This counts only if there is neither a state machine nor a limit of what is kept.
+     * Records that this member's application no longer needs the commands up to a sequence, inclusive; 0 for none. This
+     * has an effect only without a state machine and without retention limits.
      */
     public void release(final long throughSequence)
     {
@@ -150,15 +150,15 @@ public final class LogKeeper extends KeeperPart
     }
 
     /**
-     * Takes a snapshot for a client, which asks again with the same nonce until it is written. Returns how far the
-     * snapshot is, or why there is none.
+     * Takes a snapshot for a client, which repeats its request with the same nonce until it is written. Returns the
+     * snapshot's progress, or why there is none.
      */
     public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
         return order.take(connectionId, nonce);
     }
 
-    /** Why nothing of the log is removed; {@link LogHold#NOTHING} if all is well. */
+    /** Why the log is not being truncated; {@link LogHold#NOTHING} if nothing prevents it. */
     public LogHold hold()
     {
         return hold;
@@ -209,7 +209,7 @@ public final class LogKeeper extends KeeperPart
         return taker.outcome();
     }
 
-    /** A peer can only go on with a snapshot: this member takes one if it has none that stands for the slot. */
+    /** A peer needs a snapshot to continue. Takes one if none covers the slot. */
     private void onWanted(final long slot)
     {
         if (store.list().isEmpty() || store.list().get(0).head().slot() < slot)
@@ -218,7 +218,7 @@ public final class LogKeeper extends KeeperPart
         }
     }
 
-    /** Looks after each snapshot, and once for each part of a file, because only whole files are removed. */
+    /** Checks after each snapshot, and otherwise only after some growth, because only whole files can be deleted. */
     private int truncate()
     {
         final long tail = log.tailPosition();

@@ -4,8 +4,8 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 
 /**
- * Says when a disk is nearly full: when less is free than the member needs before its log is truncated next. A log that
- * is never truncated needs a part of the disk, so that people have time to act.
+ * Detects a nearly full disk: less is free than the member needs until its next truncation. A log that is never
+ * truncated needs a fixed share of the disk, so that operators have time to act.
  */
 @Internal
 public final class LowWater
@@ -14,7 +14,7 @@ public final class LowWater
     private static final int DISK_PART = 20;
     private static final long MAX_OF_DISK = 1L << 30;
 
-    /** The alarm ends only when this part more is free, so that it does not come and go. */
+    /** Hysteresis: the alarm clears only when free space exceeds the mark by this fraction of it. */
     private static final int SLACK_PART = 8;
 
     private final int fileLength;
@@ -29,8 +29,8 @@ public final class LowWater
     }
 
     /**
-     * Takes a measurement, and returns whether the disk is nearly full. {@code logLength} is the bytes that are kept
-     * now, {@code mostLogLength} the bytes that the log reaches before it is truncated, or 0 if it never is.
+     * Takes a measurement, and returns whether the disk is nearly full. {@code logLength} is the log's current size,
+     * and {@code mostLogLength} the size that it reaches before it is truncated, or 0 if it never is.
      */
     public boolean measure(
         final long freeBytes, final long logLength, final long mostLogLength, final long snapshotBytes)
@@ -42,7 +42,7 @@ public final class LowWater
         return isLow;
     }
 
-    /** With less free bytes the disk is nearly full. */
+    /** The free space below which the disk is nearly full. */
     public long mark()
     {
         return mark;

@@ -20,7 +20,7 @@ final class PieceRing
     @FunctionalInterface
     interface Handler
     {
-        /** Returns false if there is no room for it now: then it stays in the ring. */
+        /** Returns false under back pressure, and the piece then stays in the ring. */
         boolean onPiece(int peer, SnapshotPart part, DirectBuffer buffer, int index, int length);
     }
 
@@ -30,7 +30,7 @@ final class PieceRing
     private volatile OneToOneRingBuffer ring;
     private int capacity = MIN_CAPACITY;
 
-    /** Makes room for so many bytes, unless the memory is already allocated. For the thread that writes. */
+    /** Sets the capacity, unless the memory is already allocated. For the writing thread. */
     void expect(final int length)
     {
         if (ring == null)
@@ -45,7 +45,7 @@ final class PieceRing
         return capacity;
     }
 
-    /** Returns false if there is no room now. */
+    /** Returns false if the ring is full. */
     boolean write(
         final int peer, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
     {

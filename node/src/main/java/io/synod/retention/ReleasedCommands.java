@@ -8,8 +8,8 @@ import io.synod.quorum.Group;
 import io.synod.transport.SnapshotEncoder;
 
 /**
- * The sequence up to which the applications of all members have released their commands. Each member keeps repeating
- * its own to the others. It is not stored: after a start, nothing is removed until all have said it again.
+ * Tracks the sequence up to which the applications of all members have released their commands. Each member repeats its
+ * own value to the others. It is not persisted, so after a restart nothing is deleted until all have reported again.
  */
 final class ReleasedCommands
 {
@@ -34,7 +34,7 @@ final class ReleasedCommands
         this.wire = wire;
     }
 
-    /** Tells the peers what the application of this member has released. What gets lost is said again. */
+    /** Sends this member's released sequence to its peers, periodically because messages may be lost. */
     void work(final long nowNs)
     {
         final long own = releasedBy[memberId];
@@ -50,7 +50,7 @@ final class ReleasedCommands
         }
     }
 
-    /** A release holds for good: one that was overtaken on the way changes nothing. */
+    /** A release is permanent, so a reordered older message changes nothing. */
     void release(final int member, final long throughSequence)
     {
         if (throughSequence <= releasedBy[member])
@@ -88,7 +88,7 @@ final class ReleasedCommands
         return releasedByAll;
     }
 
-    /** The application of a new member needs all that is left, whatever one with the same id has said. */
+    /** A replaced member's application needs the whole remaining log, whatever its predecessor had released. */
     private void onMembership()
     {
         epoch = group.epoch();

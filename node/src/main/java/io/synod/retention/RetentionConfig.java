@@ -19,10 +19,10 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 256L << 20;
 
-    /** The log gets three intervals long, and the snapshots need room too. */
+    /** The interval is at most the disk size divided by this: the log spans three, and snapshots need space too. */
     private static final int DISK_PART = 8;
 
-    /** The shortest interval is this part of a file. */
+    /** The interval is at least the segment length divided by this. */
     private static final int SHORTEST_PART = 4;
     private static final long DEFAULT_SUBSCRIPTION_BYTES = 1L << 30;
 
@@ -75,8 +75,8 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     }
 
     /**
-     * How long the log gets before it is truncated, if snapshots succeed. Whole files are removed: that takes half an
-     * interval more at most, unless the files are longer than that.
+     * The size that the log reaches before it is truncated, if snapshots succeed. Deleting only whole files adds at
+     * most half an interval, unless the files are longer than that.
      */
     long greatestLength(final long appendedPerSecond)
     {

@@ -18,13 +18,13 @@ public final class SizeCap
     {
     }
 
-    /** The smallest cap that a log with such files can keep. */
+    /** The smallest cap that is possible with this segment length. */
     static long least(final int segmentLength)
     {
         return (long)LEAST_FILES * segmentLength;
     }
 
-    /** Throws {@link ConfigException} for a cap that a log with such files cannot keep. */
+    /** Throws {@link ConfigException} for a cap that is too small for the segment length. */
     public static void check(final long maxBytes, final int segmentLength)
     {
         if (maxBytes < least(segmentLength))

@@ -20,8 +20,8 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.SnapshotPart;
 
 /**
- * Reads snapshots for peers that ask for one, and writes the one that this member gets. For a thread that may wait for
- * the disk.
+ * Reads snapshots for peers that request one, and writes the snapshot that this member receives. Runs on a thread that
+ * may block on the disk.
  */
 @Internal
 public final class SnapshotCourier implements AutoCloseable
@@ -31,7 +31,7 @@ public final class SnapshotCourier implements AutoCloseable
     /** A peer that has not asked for this long has what it needs, or is gone. */
     private static final long SENDING_TIMEOUT_NS = 60_000_000_000L;
 
-    /** A snapshot that a peer gets. */
+    /** A transfer to a peer. */
     private static final class Sending
     {
         private final int peer;
@@ -57,8 +57,8 @@ public final class SnapshotCourier implements AutoCloseable
     private long nowNs;
 
     /**
-     * The mailbox is shared with the replica's thread. If the member hosts a state machine, {@code isMachineWanted}
-     * refuses snapshots without its state. {@code reports} takes errors that do not stop the member.
+     * The mailbox is shared with the replica thread. {@code isMachineWanted} rejects snapshots without a state
+     * machine's state. {@code reports} takes errors that do not stop the member.
      */
     public SnapshotCourier(
         final SnapshotStore store,
@@ -72,7 +72,7 @@ public final class SnapshotCourier implements AutoCloseable
         this.reports = reports;
     }
 
-    /** Does what is due at this monotonic time in nanoseconds. */
+    /** Does the work that is due at this monotonic time, in nanoseconds. */
     public int work(final long now)
     {
         nowNs = now;
@@ -89,7 +89,7 @@ public final class SnapshotCourier implements AutoCloseable
         return workCount;
     }
 
-    // For peers.
+    // Sending to peers.
 
     private void onRequest(final SnapshotMailbox.Request asked)
     {
@@ -107,14 +107,14 @@ public final class SnapshotCourier implements AutoCloseable
         {
             final boolean isContinued = sending.reader.info().digest() == asked.digest();
             final long from = isContinued ? asked.offset() : 0;
-            // A distant peer asks for the next window before it has the last one.
+            // A distant peer requests the next window before it has received the previous one.
             sending.offset = from == sending.limit ? sending.offset : from;
             sending.limit = Math.min(sending.reader.info().length(), from + SnapshotFetch.WINDOW_LENGTH);
             sending.askedNs = nowNs;
         }
     }
 
-    /** The snapshot that the peer has a part of, or else the newest one. Null if none is of use to it. */
+    /** Opens the snapshot that the peer has partly received, or else the newest. Null if none is useful to it. */
     private Sending begin(final SnapshotMailbox.Request asked)
     {
         final List<SnapshotInfo> known = store.list();
@@ -190,7 +190,7 @@ public final class SnapshotCourier implements AutoCloseable
             info.length(), info.writtenMs(), info.digest(), sending.offset);
     }
 
-    // For this member.
+    // Receiving from peers.
 
     private boolean onPiece(
         final int peer, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
@@ -210,11 +210,11 @@ public final class SnapshotCourier implements AutoCloseable
         }
         catch (final IOException refused)
         {
-            // A damaged piece is sent again, by the next peer if this one sends nothing else.
+            // A damaged piece is requested again, from the next peer if this one keeps sending it.
             reports.accept(refused);
             if (!(refused instanceof SnapshotDamage))
             {
-                // The file takes nothing more.
+                // The file cannot be written, so abandon the transfer.
                 giveUp();
             }
         }
@@ -253,7 +253,7 @@ public final class SnapshotCourier implements AutoCloseable
         mailbox.progress = SnapshotMailbox.Progress.NONE;
     }
 
-    /** Closes all files. What was received can be continued after the next start. */
+    /** Closes all files. A partly received snapshot can be resumed after a restart. */
     @Override
     public void close()
     {

@@ -8,12 +8,12 @@ import io.synod.protocol.Slot;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * Gets the snapshot for a truncation that cannot wait until the log has grown enough for two. A single snapshot counts
- * once every byte of it has been read back.
+ * Provides the snapshot for a truncation that cannot wait until the log has grown enough for two. A single snapshot
+ * suffices once it has been read back and verified.
  */
 final class SnapshotCover extends KeeperPart
 {
-    /** A large snapshot is repeated so seldom that it takes 1 MiB a second on average. */
+    /** Limits the average rate of repeated large snapshots to 1 MiB per second. */
     private static final long PAUSE_PER_BYTE_NS = 1000;
     private static final long LEAST_PAUSE_NS = 4_000_000_000L;
 
@@ -47,7 +47,7 @@ final class SnapshotCover extends KeeperPart
         return snapshots.size() < SnapshotTaker.SNAPSHOTS_KEPT ? Slot.NONE : snapshots.get(1).head().slot();
     }
 
-    /** The slot of the newest snapshot, which may not count yet. */
+    /** The slot of the newest snapshot, which may not be verified yet. */
     long newestSlot()
     {
         final List<SnapshotInfo> snapshots = store.list();
@@ -84,7 +84,7 @@ final class SnapshotCover extends KeeperPart
         return taker.start();
     }
 
-    /** For how long {@link #cover} will begin no snapshot. */
+    /** How long {@link #cover} will wait before it starts a snapshot. */
     long waitNs(final long nowNs)
     {
         final long pauseNs = Math.max(LEAST_PAUSE_NS, store.expectedLength() * PAUSE_PER_BYTE_NS);

@@ -16,19 +16,19 @@ import io.synod.transport.SnapshotInbox;
 import io.synod.transport.SnapshotPart;
 
 /**
- * Gets a snapshot from a peer when the logs of all of them no longer reach back to what this member lacks, and passes
- * on the requests of peers. It asks one peer after the other. A peer whose log still reaches back does not answer: it
- * sends the entries. Also copies the snapshot of a follower for a leader that does not take its own.
+ * Fetches a snapshot when no peer's log reaches back to the slot that this member needs, and forwards peers' requests
+ * to the courier. It asks one peer after another. A peer that still has the slot ignores the request, and sends entries
+ * instead. It also copies a follower's snapshot for a leader that does not take its own.
  */
 final class SnapshotFetch extends KeeperPart implements SnapshotInbox
 {
-    /** Bytes that are asked for at once. */
+    /** The number of bytes per request. */
     static final int WINDOW_LENGTH = 512 << 10;
 
-    /** At most a window in this time, so that nobody else on the way is slowed down: 50 MB/s. */
+    /** At most one window in this time (50 MB/s), so that other traffic is not slowed down. */
     private static final long WINDOW_NS = 10_000_000L;
 
-    /** At most so many windows are in flight: 50 MB/s at a round trip of 150 ms. */
+    /** The limit of windows in flight: 50 MB/s at a round trip of 150 ms. */
     private static final int MAX_WINDOWS = 15;
 
     private final ReplicaView view;
@@ -51,7 +51,7 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     private boolean isFlowing;
     private boolean hasPieceArrived;
 
-    /** First slot for which a snapshot is of use, though this member lacks nothing; {@link Slot#NONE} if none is. */
+    /** The lowest slot that a snapshot to be copied must cover; {@link Slot#NONE} unless a copy is wanted. */
     private long copyFrom = Slot.NONE;
     private boolean isCopyDue;
     private boolean isLogReplaceable;
@@ -72,20 +72,20 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         this.patienceNs = patienceNs;
     }
 
-    /** Copies a snapshot of a follower, which is the same as this leader's own at the same slot. */
+    /** Starts to copy a follower's snapshot, which equals the one that this leader would take at the same slot. */
     void copy(final long fromSlot)
     {
         copyFrom = fromSlot;
         isCopyDue = true;
     }
 
-    /** A snapshot takes the place of the whole log: never on a member that was told to keep that. */
+    /** A snapshot replaces the whole log, which is not allowed on a member configured to retain all of it. */
     void allowReplacingLog(final boolean isAllowed)
     {
         isLogReplaceable = isAllowed;
     }
 
-    /** Whether the snapshot that was to be copied has not come yet. */
+    /** Whether a requested copy has not arrived yet. */
     boolean isCopying()
     {
         return copyFrom != Slot.NONE;
@@ -93,7 +93,7 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
 
     int work(final long nowNs)
     {
-        // A member that does not lead any more may lack something, and that goes first.
+        // A former leader may need to catch up, which takes priority over the copy.
         if (replica.role() != Role.LEADER)
         {
             copyFrom = Slot.NONE;
@@ -150,10 +150,10 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
             movedNs = nowNs;
             isRepeated = false;
         }
-        // Pieces that were sent twice, or after a lost one, hold up the useful ones: asking again would add more.
+        // Duplicate pieces, and those after a lost one, delay the useful ones. Asking again would only add more.
         movedNs = hasPieceArrived ? nowNs : movedNs;
         hasPieceArrived = false;
-        // A peer that does not have the snapshot that was asked for sends another one from its beginning.
+        // A peer that lacks the requested snapshot sends a different one from its start.
         final long windowStart = progress.digest() == askedDigest ? askedOffset : 0;
         final long nextWindow = Math.max(progress.nextOffset(), windowStart + WINDOW_LENGTH);
         final boolean isWindowDue = nextWindow < progress.length() && nowNs - askedNs >= WINDOW_NS &&
@@ -193,21 +193,21 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
             Math.min(windowsFor(peer), mailbox.received.capacity() / WINDOW_LENGTH - 1) : 1;
     }
 
-    /** Enough to fill the round trip. An older release has none measured, and would drop a window for the next one. */
+    /** Enough to fill the round trip. An older release has no measured round trip, and supports only one window. */
     private int windowsFor(final int sender)
     {
         return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);
     }
 
-    /** Whether it helps if the peer sends what its log still has, instead of a snapshot. */
+    /** Whether the peer may send log entries instead of a snapshot. */
     private boolean isLogOfUse(final long needed)
     {
         return !isCopying() && needed >= log.firstSlotKept() && !(isLogReplaceable && log.isOutOfRoom());
     }
 
     /**
-     * The log has not gone on, and neither has a snapshot: it is the next peer's turn. If a part is here, the same one
-     * is asked once more first, because others may have other snapshots, and what is here would be of no use.
+     * Chooses the next peer after neither the log nor the snapshot has advanced. With a partial snapshot, the same peer
+     * gets one more try, because other peers may have different snapshots, which would waste the received part.
      */
     private void turnTo(final long ahead, final boolean isPartHere)
     {
@@ -257,7 +257,7 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
             mailbox.requests.add(new SnapshotMailbox.Request(from, neededSlot, digest, offset));
             if (isAlways)
             {
-                // If it has truncated more than this member's snapshots stand for, it gets the next one.
+                // If no snapshot here covers what the peer has truncated, take a new one for it.
                 onWanted.accept(Ballot.memberId(replica.leaderBallot()) == from ? Slot.NONE : neededSlot);
             }
         }
@@ -271,7 +271,7 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
         {
             hasPieceArrived |= from == peer && view.roundTripNs(from) != 0;
             mailbox.received.expect((windowsFor(from) + 1) * WINDOW_LENGTH);
-            // A piece without room is lost, and asked for again.
+            // A piece that does not fit is dropped, and requested again.
             mailbox.received.write(from, part, buffer, index, length);
         }
     }

@@ -15,7 +15,7 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.snapshot.SnapshotWriter;
 import io.synod.transport.client.SnapshotOutcome;
 
-/** Writes one snapshot, on a thread that may take its time. */
+/** Writes one snapshot, on a thread that may block. */
 final class SnapshotJob implements SnapshotWork
 {
     private final SnapshotStore store;
@@ -25,18 +25,18 @@ final class SnapshotJob implements SnapshotWork
     private final int epoch;
     private final Consumer<Throwable> reports;
     private final Runnable onWritten;
-    /** Of the storage: it is unknown what a crash would leave, and the member must stop. Null if there is none. */
+    /** A storage fault, after which durability is unknown and the member must stop. Null if there is none. */
     private StorageFault fault;
     private volatile SnapshotOutcome outcome = SnapshotOutcome.UNDER_WAY;
 
     /**
      * Creates a job.
      *
-     * @param neededFrom first slot of the log that older snapshots must be continued by.
-     * @param log        state of the log behind a slot.
-     * @param machine    state of the hosted machine behind the same slot; null without one. Closed by this job.
+     * @param neededFrom the slot that older snapshots must reach up to, or else they are deleted.
+     * @param log        the log's state at a slot.
+     * @param machine    the state machine's state at the same slot; null without one. This job closes it.
      * @param reports    takes errors that do not stop the member.
-     * @param onWritten  called at the end, whether or not it has succeeded.
+     * @param onWritten  called at the end, on success or failure.
      */
     SnapshotJob(
         final SnapshotStore store,
@@ -87,7 +87,7 @@ final class SnapshotJob implements SnapshotWork
         }
         finally
         {
-            // Up to 8 MiB, which else stay until a collection.
+            // Frees up to 8 MiB, which would otherwise wait for a garbage collection.
             BufferUtil.free(log.sessions());
             outcome = result;
             onWritten.run();

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import io.synod.annotation.Internal;
 import io.synod.session.LogState;
 
-/** Passes messages between the replica's thread and the one that reads and writes snapshots of peers. */
+/** Passes messages between the replica thread and the thread that reads and writes transferred snapshots. */
 @Internal
 public final class SnapshotMailbox
 {
@@ -18,20 +18,20 @@ public final class SnapshotMailbox
     {
     }
 
-    /** How much of a peer's snapshot is here. */
+    /** How much of a peer's snapshot has been received. */
     record Progress(long digest, long nextOffset, long length)
     {
         static final Progress NONE = new Progress(0, 0, 0);
     }
 
-    // To the thread that may wait for the disk.
+    // To the thread that may block on the disk.
     final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     final PieceRing received = new PieceRing();
 
-    // To the replica's thread.
+    // To the replica thread.
     final PieceRing toSend = new PieceRing();
     final Queue<LogState> complete = new ConcurrentLinkedQueue<>();
     volatile Progress progress = Progress.NONE;
-    /** The first slot that a backup still reads: the log is kept from there on. */
+    /** The first slot that a backup still has to read. The log is retained from there. */
     volatile long backupSlot = NO_BACKUP;
 }

@@ -9,8 +9,8 @@ import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
- * The snapshot that a client wants. The client asks again and again, and each time gets an answer at once, so nothing
- * has to be remembered but the last order.
+ * A client's request for a snapshot. The client polls by repeating it, and gets an immediate answer each time, so only
+ * the last request has to be remembered.
  */
 final class SnapshotOrder
 {
@@ -26,7 +26,7 @@ final class SnapshotOrder
         this.store = store;
     }
 
-    /** Begins a snapshot, unless this is the last order again. */
+    /** Starts a snapshot, unless this repeats the last request. */
     SnapshotAnswer take(final long newConnectionId, final long newNonce)
     {
         if (answer != null && newConnectionId == connectionId && newNonce == nonce)
@@ -43,7 +43,7 @@ final class SnapshotOrder
         return first;
     }
 
-    /** Looks after each step of the taker, because the next snapshot may begin with the one after. */
+    /** Call this after each step of the taker, because its next step may start another snapshot. */
     void work()
     {
         if (answer == null || answer.outcome() != SnapshotOutcome.UNDER_WAY ||

@@ -18,7 +18,7 @@ import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.snapshot.SnapshotWriter;
 
-/** What is in a snapshot file: what the log has led to, and the state of the hosted machine if there is one. */
+/** The sections of a snapshot file: the log's state, and the state machine's if there is one. */
 @Internal
 public final class SnapshotSections
 {
@@ -40,7 +40,7 @@ public final class SnapshotSections
     {
     }
 
-    /** What a snapshot of the log stands for. */
+    /** The header of a snapshot of this state. */
     static SnapshotHead head(final LogState state, final int epoch)
     {
         return new SnapshotHead(state.slot(), state.ballot(), state.nextSequence(), state.timeNs(), epoch);
@@ -118,7 +118,7 @@ public final class SnapshotSections
             }
             catch (final IOException damaged)
             {
-                // The store does not list it any more, and names it among the damaged ones. The next one is older.
+                // The store now lists this snapshot as damaged. Try the next older one.
             }
         }
         return LogState.EMPTY;

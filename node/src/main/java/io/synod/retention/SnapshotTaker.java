@@ -14,20 +14,20 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
- * Takes a snapshot of this member each time the log has grown by a given number of bytes. The state of the log and that
- * of the hosted machine are taken behind the same slot, and written by another thread. Members take turns: they begin
- * at different lengths of the log. A leader whose machine could apply nothing meanwhile copies a follower's snapshot.
+ * Takes a snapshot each time the log has grown by a given number of bytes. The states of the log and the state machine
+ * are captured at the same slot, and written by another thread. Members are staggered, so that they start at different
+ * log lengths. A leader whose state machine would be blocked meanwhile copies a follower's snapshot instead.
  */
 final class SnapshotTaker extends KeeperPart
 {
-    /** One may be damaged: the log is kept from the older one on. */
+    /** One may be damaged, so the log is retained from the older one. */
     static final int SNAPSHOTS_KEPT = 2;
 
     private final SnapshotFetch fetch;
     private long interval;
     private long duePosition;
     private long slot = Slot.NONE;
-    /** Of a snapshot before which none is needed; {@link Slot#NONE} if two must stay. */
+    /** The slot of a verified snapshot that makes older ones unnecessary; {@link Slot#NONE} if two must be kept. */
     private long soundSlot = Slot.NONE;
     private LogState logState;
     private HostedState machineState;
@@ -35,7 +35,7 @@ final class SnapshotTaker extends KeeperPart
     private SnapshotOutcome outcome = SnapshotOutcome.NONE;
     private long begunPosition;
     private boolean isCopyDue;
-    /** End of the log when the last snapshot that succeeded was begun, or at the start. */
+    /** The end of the log when the last successful snapshot started, or at startup. */
     private long coveredPosition;
 
     SnapshotTaker(final LogKeeper.Parts parts, final SnapshotFetch fetch, final long interval)
@@ -47,7 +47,7 @@ final class SnapshotTaker extends KeeperPart
         duePosition = nextDue(coveredPosition);
     }
 
-    /** The next multiple of the interval, moved by a part of it that depends on the member. */
+    /** The next multiple of the interval, shifted by an offset that depends on the member. */
     private long nextDue(final long position)
     {
         final int members = MemberSet.size(replica.view().membership().voters());
@@ -55,14 +55,14 @@ final class SnapshotTaker extends KeeperPart
         return (position - offset + interval) / interval * interval + offset;
     }
 
-    /** A shorter one may make the next snapshot due at once. */
+    /** A shorter interval may make the next snapshot due immediately. */
     void interval(final long newInterval)
     {
         interval = newInterval;
         duePosition = Math.min(duePosition, nextDue(coveredPosition));
     }
 
-    /** Goes on with a snapshot, and begins the next one if it is due and wanted. */
+    /** Advances the current snapshot, or starts the next one if it is due and wanted. */
     int work(final boolean isWanted)
     {
         if (isCopyDue && !fetch.isCopying())
@@ -81,7 +81,7 @@ final class SnapshotTaker extends KeeperPart
         return isWanted && log.appendedBytes() >= duePosition && (copy() || start()) ? 1 : 0;
     }
 
-    /** Asks for a follower's snapshot. If the one before has not come, this member takes its own. */
+    /** Requests a follower's snapshot. If the previous copy has not arrived, this member takes its own instead. */
     private boolean copy()
     {
         final boolean isBetter = machine != null && machine.isHeldByWriting() &&
@@ -118,13 +118,13 @@ final class SnapshotTaker extends KeeperPart
         return Math.max(0, (log.appendedBytes() - coveredPosition) / interval - 1);
     }
 
-    /** What became of the last attempt. */
+    /** The outcome of the last attempt. */
     SnapshotOutcome outcome()
     {
         return outcome;
     }
 
-    /** Begins a snapshot for a user. Returns {@link SnapshotOutcome#UNDER_WAY}, or why there will be none. */
+    /** Starts a snapshot on request. Returns {@link SnapshotOutcome#UNDER_WAY}, or why there will be none. */
     SnapshotOutcome order()
     {
         if (isAtWork())
@@ -138,7 +138,7 @@ final class SnapshotTaker extends KeeperPart
         return machine != null && machine.isUnsupported() ? SnapshotOutcome.UNSUPPORTED : SnapshotOutcome.NONE;
     }
 
-    /** Begins a snapshot now. Returns false if one is under way, or if it is not possible now. */
+    /** Starts a snapshot now. Returns false if one is in progress, or none is possible now. */
     boolean start()
     {
         if (isAtWork() || machine != null && machine.isUnsupported())
@@ -161,8 +161,8 @@ final class SnapshotTaker extends KeeperPart
     }
 
     /**
-     * As {@link #start}, for a disk that may have no room for another snapshot beside those that are there. Snapshots
-     * older than the sound one at {@code newSoundSlot} are deleted first.
+     * As {@link #start}, for a disk that may have no space for an additional snapshot. Snapshots older than the
+     * verified one at {@code newSoundSlot} are deleted first.
      */
     boolean startInPlaceOfOlder(final long newSoundSlot)
     {
@@ -180,7 +180,7 @@ final class SnapshotTaker extends KeeperPart
         return slot != Slot.NONE || job != null;
     }
 
-    /** Waits for the two parts. */
+    /** Collects the states of the log and the machine, and starts the job once it has both. */
     private int gather()
     {
         if (logState == null)
@@ -204,7 +204,7 @@ final class SnapshotTaker extends KeeperPart
         final Runnable onWritten = machine == null ? () -> {} : machine::onWritten;
         if (machineState != null && machineState.appliedThrough() != slot)
         {
-            // Meanwhile the machine has gone on behind a peer's snapshot.
+            // The machine has restored a peer's snapshot meanwhile.
             outcome = SnapshotOutcome.FAILED;
             CloseHelper.close(machineState);
             onWritten.run();

@@ -3,7 +3,7 @@ package io.synod.retention;
 
 import io.synod.annotation.Internal;
 
-/** The writing of a snapshot, as an executor that queues it needs to see it. */
+/** The writing of a snapshot, with what an executor needs to schedule it. */
 @Internal
 public interface SnapshotWork extends Runnable
 {
@@ -13,6 +13,6 @@ public interface SnapshotWork extends Runnable
     /** A number that grows while the state machine writes; negative outside its code. For any thread. */
     long progress();
 
-    /** Releases what the work holds, in place of running it. */
+    /** Releases the work's resources, instead of running it. */
     void discard();
 }

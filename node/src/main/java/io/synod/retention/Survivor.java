@@ -35,9 +35,9 @@ import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 
 /**
- * What the directory of one member has left of a cluster whose majority is lost: the log as far as this member knew it,
- * with what it had accepted and not yet known to be decided, because that may have been acknowledged. It becomes a
- * backup, from which a new cluster can be made. The directory is not changed, and its member must not run.
+ * The log in one member's directory, after its cluster has lost its majority. It includes accepted entries that the
+ * member did not know to be decided, because they may have been acknowledged. The log is copied to a backup, from which
+ * a new cluster can be restored. The directory is not modified, and its member must not be running.
  */
 @Internal
 public final class Survivor implements AutoCloseable
@@ -68,7 +68,7 @@ public final class Survivor implements AutoCloseable
     }
 
     /**
-     * Reads what a member has. The caller closes the result.
+     * Opens a member's directory. The caller closes the result.
      *
      * @throws ConfigException if a process uses the directory, or no member was ever started with it.
      * @throws IOException if it cannot be read.
@@ -118,9 +118,9 @@ public final class Survivor implements AutoCloseable
     }
 
     /**
-     * Finds the longest log that can be read to its end. A damaged entry does not matter if a snapshot stands for it;
-     * otherwise the log ends there. Entries before the present chain that are not known to be decided count too, as
-     * long as each continues the one before: no peer is left that could say more.
+     * Finds the longest readable log. A damaged entry does not matter if a snapshot covers it; otherwise the log ends
+     * there. Undecided entries from before the current chain are included as long as each continues the previous one,
+     * because no peer is left that could know better.
      */
     private void findSlots()
     {
@@ -200,7 +200,7 @@ public final class Survivor implements AutoCloseable
         return new Reach(certainSlot, lastBallot, lastSlot);
     }
 
-    /** Whether damage has cost entries at the end of the log. This reads the whole journal. */
+    /** Whether entries at the end of the log were lost to damage. This reads the whole journal. */
     public boolean isCutShort()
     {
         files.scan(new InspectionHandler()
@@ -280,7 +280,7 @@ public final class Survivor implements AutoCloseable
         }
     }
 
-    /** Sequence of the last command that is left; 0 if there is none. */
+    /** The sequence of the last surviving command; 0 if there is none. */
     public long lastSequence()
     {
         return lastSequence;
@@ -293,9 +293,8 @@ public final class Survivor implements AutoCloseable
     }
 
     /**
-     * The ballot of the leader that this member followed last; {@link io.synod.protocol.Ballot#NONE} if it never
-     * followed one. Of several members that are left, the one with the greatest ballot has the most, and among equal
-     * ones that with the greatest {@link #acceptedThrough()}.
+     * The ballot of the last leader that this member followed; {@link io.synod.protocol.Ballot#NONE} if there was none.
+     * Among several survivors, the best has the highest ballot, and then the highest {@link #acceptedThrough()}.
      */
     public long chainBallot()
     {
@@ -309,7 +308,7 @@ public final class Survivor implements AutoCloseable
     }
 
     /**
-     * Writes all of it to an open writer, which the caller finishes.
+     * Writes the whole log to an open writer, which the caller finishes.
      *
      * @throws IOException if the file cannot be written, or if a snapshot is needed and there is none.
      */
@@ -351,7 +350,7 @@ public final class Survivor implements AutoCloseable
         return snapshot;
     }
 
-    /** Whether the member hosted a state machine, so that a snapshot without its state is of no use. */
+    /** Whether the member hosted a state machine, so that a snapshot without its state is useless. */
     private boolean hasMachine() throws IOException
     {
         for (final SnapshotInfo info : snapshots.list())

@@ -3,10 +3,10 @@ package io.synod.retention;
 
 import io.synod.protocol.SlotSearch;
 
-/** Truncates the log behind a snapshot, as far as nobody needs it. */
+/** Truncates the log up to a snapshot, except for the part that is still needed. */
 final class Truncation extends KeeperPart
 {
-    /** A method of {@link KeptLog} that takes what may be removed. */
+    /** Either {@link KeptLog#truncate} or its dry run, {@link KeptLog#isTruncatable}. */
     private interface Cut
     {
         boolean apply(long throughSlot, long neededPosition);
@@ -86,7 +86,7 @@ final class Truncation extends KeeperPart
         return cut(snapshotSlot, query);
     }
 
-    /** Why nothing can be removed, whatever snapshots there are. */
+    /** Why nothing could be deleted even with a fresh snapshot. */
     LogHold hold()
     {
         final long decided = replica.decidedThrough();
@@ -102,10 +102,10 @@ final class Truncation extends KeeperPart
         return !isOnlyCapped && log.isTruncatable(decided, neededPosition()) ? LogHold.READERS : LogHold.OPTIONS;
     }
 
-    /** Named subscriptions hold the log only up to a length. The cap wins over them, and over all other options. */
+    /** Named subscriptions hold the log only up to a size limit. The cap overrides them, and all other options. */
     private boolean cut(final long snapshotSlot, final Cut how)
     {
-        // The time of a file is that of its last decided entry, but undecided ones may have followed much later.
+        // A file's time is its last decided entry's, but undecided entries may have followed much later.
         final long expired =
             config.ageNs() == RetentionConfig.ALL ? snapshotSlot : expiry.expiredThrough(config.ageNs());
         final long throughSlot = throughSlot(Math.min(snapshotSlot, expired));
@@ -124,12 +124,12 @@ final class Truncation extends KeeperPart
         return isReleased ? released.throughSlot(slot) : slot;
     }
 
-    /** The last slot that this member can do without, whatever its options are. */
+    /** The last slot that this member can safely delete, regardless of its options. */
     private long safeThrough(final long snapshotSlot)
     {
-        // A slow machine may be behind snapshots that were copied from peers.
+        // A slow machine may lag behind snapshots that were copied from peers.
         final long applied = machine == null ? Long.MAX_VALUE : machine.appliedThrough();
-        // The replica may not have taken over a peer's snapshot that is here already.
+        // A peer's snapshot may be on disk before the replica has installed it.
         final long taken = Math.min(snapshotSlot, replica.decidedThrough());
         return Math.min(applied, Math.min(taken, mailbox.backupSlot - 1));
     }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What a member keeps of the log: takes snapshots, truncates the log behind them, and passes snapshots on to members
- * that the log no longer reaches, and backups to clients. No threads, sockets or clocks, so the simulator runs it.
+ * Log retention: takes snapshots, truncates the log up to them, sends snapshots to members that need truncated slots,
+ * and sends backups to clients. It has no threads, sockets or clocks, so the simulator runs it.
  *
  * <pre>
- *   replica's thread                                      another thread, which may wait for the disk
+ *   replica thread                                        another thread, which may block on the disk
  *   LogKeeper --- SnapshotTaker --- a snapshot is due ---&gt; SnapshotJob ------\
  *        \------- SnapshotFetch --- SnapshotMailbox -----&gt; SnapshotCourier ---&gt; SnapshotStore
  *                                                          BackupSender ------/

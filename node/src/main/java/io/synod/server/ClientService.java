@@ -447,7 +447,7 @@ public final class ClientService implements RequestInbox
     {
         if (result == Proposal.NOT_LEADER || result == Proposal.HANDING_OVER || result == Proposal.TOO_LONG)
         {
-            // The state tells the client who leads and how long commands may be.
+            // The member's state names the leader and the limit on command length.
             connection.isStateDue = true;
         }
         else if (result == Proposal.SESSION_UNKNOWN)

@@ -128,7 +128,7 @@ final class DueReplies
         return connection.answers.sendMemberState(state);
     }
 
-    /** Tells a client that this replica is closing, so that it need not wait for a timeout. */
+    /** Notifies a client that this replica is closing, so that it need not wait for a timeout. */
     void tellClosing(final Connection connection)
     {
         connection.answers.sendMemberState(state

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Serves clients, without threads, sockets and clocks: hands their requests to the replica, and reads the outcomes from
+ * Serves clients, without threads, sockets or clocks: passes their requests to the replica, and reads the outcomes from
  * the session table at {@code decidedThrough}.
  *
  * <pre>
  *   ClientService (requests) ----&gt; Replica
  *       |    \---&gt; SessionWatch ---&gt; Replica (expiry)
- *       |     \--&gt; PendingProposal (sessions, positions, changes of members) ---&gt; Replica
+ *       |     \--&gt; PendingProposal (sessions, positions, membership changes) ---&gt; Replica
  *       v
  *   DueReplies (from what is decided) ---&gt; ReplyOutbox of each Connection
  * </pre>

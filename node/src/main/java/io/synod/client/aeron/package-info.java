@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Appenders and subscriptions over Aeron. The thread that polls one does all its work, and moves the messages of all
- * that share a connection with it.
+ * Appenders and subscriptions over Aeron. The thread that polls one does all its work, and also moves the messages of
+ * the others that share its channels.
  *
  * <pre>
  *   RemoteClient        ---&gt; ClientCore      \
