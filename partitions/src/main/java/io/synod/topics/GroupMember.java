@@ -4,7 +4,6 @@ package io.synod.topics;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -199,8 +198,7 @@ final class GroupMember
     private void rebalance()
     {
         final SortedMap<String, KeyValue> view = live.all();
-        final List<Long> consumers = view.values().stream().filter(each -> each.key().startsWith(keys.consumerPrefix()))
-            .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::lease).distinct().toList();
+        final List<Long> consumers = Shares.ranked(topic.name(), keys, view.values());
         final long self = lease.id();
         if (!consumers.contains(self))
         {

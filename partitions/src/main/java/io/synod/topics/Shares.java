@@ -1,16 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
+
+import io.synod.store.KeyValue;
+import io.synod.topics.format.GroupKeys;
 
 /**
  * Divides the partitions among the consumers of a group. Each consumer computes this from its own view of the group.
  * Views may be stale, which costs only a retry, because the store admits one owner for a partition.
  * <p>
- * Shares differ by at most one, and older consumers get the larger ones. A consumer keeps what it owns up to its share.
- * So when a consumer leaves, only its partitions move, and when one joins, only the partitions that it gets.
+ * Shares differ by at most one, and the consumers that {@link #ranked rank} first get the larger ones. A consumer keeps
+ * what it owns up to its share. So when a consumer leaves, only its partitions move, and when one joins, only the
+ * partitions that it gets.
  */
 final class Shares
 {
@@ -22,9 +29,35 @@ final class Shares
     }
 
     /**
+     * Returns the leases of a group's consumers, in an order that differs for each topic and group (rendezvous
+     * hashing). So an application with many small topics does not get them all on one instance.
+     * <p>
+     * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so
+     * every consumer does that while the group has one of that release.
+     *
+     * @param live the group's live keys.
+     */
+    static List<Long> ranked(final String topic, final GroupKeys keys, final Collection<KeyValue> live)
+    {
+        final long salt = mix((topic + "/" + keys.group()).hashCode());
+        final ToLongFunction<KeyValue> rank = live.stream().map(KeyValue::key).anyMatch(keys::isOutdatedConsumer) ?
+            KeyValue::created : consumer -> mix(salt + consumer.lease());
+        return live.stream().filter(each -> each.key().startsWith(keys.consumerPrefix()))
+            .sorted(Comparator.comparingLong(rank)).map(KeyValue::lease).distinct().toList();
+    }
+
+    /** The finalizer of SplitMix64, which has no collisions. Consumers of different releases must compute the same. */
+    private static long mix(final long value)
+    {
+        final long first = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+        final long second = (first ^ (first >>> 27)) * 0x94d049bb133111ebL;
+        return second ^ (second >>> 31);
+    }
+
+    /**
      * Returns the consumer that should own each partition.
      *
-     * @param consumers the leases of the consumers, oldest first; at least one.
+     * @param consumers the leases of the consumers, in the order of their ranks; at least one.
      * @param owners    the lease of each partition's owner, or {@link #NOBODY}.
      */
     static long[] targets(final List<Long> consumers, final long[] owners)
