@@ -188,6 +188,10 @@ final class PartitionReader<T>
             batch = maxCount == 1 ? List.of(decode(first)) : decodeUpTo(maxCount);
             delivery.handler().accept(batch);
         }
+        catch (final Delivery.Aborted ex)
+        {
+            throw ex.failure();
+        }
         catch (final Throwable ex)
         {
             onFailure(first, batch, ex);

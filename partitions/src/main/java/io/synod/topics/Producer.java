@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -93,11 +94,7 @@ public final class Producer<T>
         }
         catch (final IllegalArgumentException ex)
         {
-            if (ex.getCause() instanceof InterruptedException interrupt && Thread.interrupted())
-            {
-                throw interrupt;
-            }
-            return CompletableFuture.failedFuture(ex);
+            return unencoded(ex);
         }
         catch (final SynodException ex)
         {
@@ -113,6 +110,46 @@ public final class Producer<T>
         {
             throw topic.explained(ex);
         }
+    }
+
+    /**
+     * Sends several records to one partition atomically: all are stored, with consecutive sequences, or none is. It
+     * needs members of release 0.2.0 or later, and has the limits of {@link OrderedLog#appendAll}.
+     *
+     * @param records at least one. They must have the same key, which may be null, or the same chosen partition.
+     * @return a future that completes with the place of the first record.
+     * @throws IllegalArgumentException if the records could belong to different partitions.
+     * @throws InterruptedException if this thread is interrupted while it waits for capacity.
+     */
+    public CompletableFuture<RecordId> sendAll(final List<ProducerRecord<T>> records) throws InterruptedException
+    {
+        ProducerRecord.requireOnePartition(records);
+        try
+        {
+            final List<byte[]> commands = records.stream().map(this::commandOf).toList();
+            final int partition = partitionOf(records.get(0));
+            topic.known().requireComplete();
+            return topic.partitionLog(partition).appendAll(commands)
+                .handle((sequence, ex) -> idOf(partition, sequence, ex));
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return unencoded(ex);
+        }
+        catch (final SynodException ex)
+        {
+            return CompletableFuture.failedFuture(topic.explained(ex));
+        }
+    }
+
+    /** The result of a send whose record is invalid, or whose codec has failed. */
+    static <R> CompletableFuture<R> unencoded(final IllegalArgumentException failure) throws InterruptedException
+    {
+        if (failure.getCause() instanceof InterruptedException interrupt && Thread.interrupted())
+        {
+            throw interrupt;
+        }
+        return CompletableFuture.failedFuture(failure);
     }
 
     private RecordId idOf(final int partition, final Long sequence, final Throwable failure)
@@ -147,10 +184,15 @@ public final class Producer<T>
     public EncodedRecord encode(final ProducerRecord<T> record)
     {
         Objects.requireNonNull(record, "record must not be null");
-        final byte[] command = record.command(record.value() == null ? null : bytesOf(record.value()));
+        final byte[] command = commandOf(record);
         final int partition = partitionOf(record);
         topic.known().requireComplete();
         return new EncodedRecord(topic.name(), partition, command);
+    }
+
+    byte[] commandOf(final ProducerRecord<T> record)
+    {
+        return record.command(record.value() == null ? null : bytesOf(record.value()));
     }
 
     private int partitionOf(final ProducerRecord<T> record)

@@ -4,6 +4,7 @@ package io.synod.topics;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -121,6 +122,35 @@ public final class ProducerRecord<T>
     public <U> ProducerRecord<U> withValue(final U other)
     {
         return new ProducerRecord<>(key, other, headers, timestampMs, partition);
+    }
+
+    /** Replaces the headers of that name, which a record has if it was copied from a topic. */
+    ProducerRecord<T> withOnly(final RecordFormat.Field header)
+    {
+        final List<RecordFormat.Field> all = new ArrayList<>(headers.size() + 1);
+        all.addAll(headers);
+        all.removeIf(each -> each.name().equals(header.name()));
+        all.add(header);
+        return new ProducerRecord<>(key, value, all, timestampMs, partition);
+    }
+
+    /** Does not hash the keys, so that the result does not depend on the number of partitions. */
+    static <T> void requireOnePartition(final List<ProducerRecord<T>> records)
+    {
+        if (Objects.requireNonNull(records, "records must not be null").isEmpty())
+        {
+            throw new IllegalArgumentException("an atomic send needs at least one record");
+        }
+        final ProducerRecord<T> first = records.get(0);
+        for (final ProducerRecord<T> each : records)
+        {
+            if (!each.partition.equals(first.partition) ||
+                (first.partition.isEmpty() && !Arrays.equals(each.key, first.key)))
+            {
+                throw new IllegalArgumentException("the records of an atomic send must have the same key, or the " +
+                    "same chosen partition: use an AtomicAppender for several partitions");
+            }
+        }
     }
 
     byte[] key()

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -22,6 +23,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
+import io.synod.messaging.AtomicAppender;
 import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
@@ -96,6 +98,22 @@ public final class Topic implements DeadLetter.Target
     }
 
     /**
+     * Opens a producer with a stable name, which drops the records that an application resends after a crash. It
+     * fences the instance that had the name before. It needs the rights to produce and to read, because it reads its
+     * last record in each partition, and members of release 0.2.0 or later.
+     *
+     * @param name  1 to 128 printable ASCII characters without spaces.
+     * @param codec encodes the values.
+     * @param <T>   the type of the values.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException if the cluster rejects a request, or does not respond to it within 30 seconds.
+     */
+    public <T> NumberedProducer<T> openProducer(final String name, final Codec<T> codec) throws InterruptedException
+    {
+        return NumberedProducer.open(this, name, producer(codec));
+    }
+
+    /**
      * Joins a consumer group with the default options, and calls a handler for each record on a dedicated thread. This
      * is the simplest way to consume.
      *
@@ -141,6 +159,35 @@ public final class Topic implements DeadLetter.Target
         throws InterruptedException
     {
         return TopicListener.start(this, options, Delivery.ofBatches(options, codec, onBatch));
+    }
+
+    /**
+     * Turns each record of this topic into records of other topics, exactly once: whichever instances crash or stall,
+     * the outputs of one call of the function are stored for each record, all together and in the partition's order.
+     * <pre>{@code
+     * orders.transform(ConsumerOptions.group("billing"), Codec.utf8(), appender,
+     *     order -> List.of(invoices.encode(ProducerRecord.of(order.key(), "bill " + order.value()))));
+     * }</pre>
+     * The function may be called more than once for a record, so it should have no other effects. The
+     * {@link ErrorPolicy} applies if it throws, or returns more than 511 KiB. If the cluster rejects the outputs, the
+     * listener stops under every policy. Resetting the group repeats no output; to process records again, use a new
+     * group.
+     *
+     * @param options  a group with automatic commits.
+     * @param codec    decodes the values.
+     * @param appender stores the group's positions. The output topics must have been created with its
+     *                 {@linkplain AtomicAppender#targetOptions target options}.
+     * @param function returns any number of records from {@link Producer#encode(ProducerRecord)}.
+     * @param <T>      the type of the values.
+     * @return a running listener. Close it to leave the group.
+     * @throws InterruptedException if this thread is interrupted.
+     * @throws SynodException as for {@link #consumer}.
+     */
+    public <T> TopicListener transform(
+        final ConsumerOptions options, final Codec<T> codec, final AtomicAppender appender,
+        final Function<TopicRecord<T>, List<EncodedRecord>> function) throws InterruptedException
+    {
+        return TransformHandler.start(this, options, codec, appender, function);
     }
 
     /**

@@ -208,6 +208,12 @@ public final class TopicListener implements AutoCloseable
             .status(isStopped, stop == null ? null : stop.cause, stop == null ? failures() : stop.failures);
     }
 
+    /** Whether the listener has been told to stop. Its handler may still be running. */
+    boolean isStopping()
+    {
+        return consumers.get(0).isClosed();
+    }
+
     private List<ListenerStatus.Failure> failures()
     {
         return TopicConsumer.failuresOf(assignments());

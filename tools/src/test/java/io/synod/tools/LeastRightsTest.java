@@ -31,6 +31,9 @@ import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.EncodedRecord;
+import io.synod.topics.NumberedProducer;
+import io.synod.topics.Producer;
+import io.synod.topics.ProducerRecord;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
@@ -261,6 +264,42 @@ final class LeastRightsTest
             assertRefused("--grant append,read=ledger",
                 () -> await(appender.append(new AtomicBatch().add("ledger", new byte[1]).moveOffset("o", 1, 2))));
             assertEquals(1, await(appender.offset("o")));
+        }
+    }
+
+    @Test
+    void aNumberedProducerAndATransformNeedOnlyTheGrantsOfTheManual() throws Exception
+    {
+        final Topics all = Topics.on(administrator.logs());
+        await(all.create("raw", 1));
+        await(all.create("refined", 1,
+            await(AtomicAppender.open(administrator.logs(), "refinery")).targetOptions(LogOptions.defaults())));
+        issue("blind", "produce=raw");
+        issue("importer", "produce=raw", "consume=raw");
+        issue("refiner", "consume=raw:refiner", "append,read=refinery", "produce=refined", "consume=refined");
+        final ProducerRecord<String> record = ProducerRecord.of("k", "v");
+        try (SynodClient blind = connect("blind"); SynodClient importer = connect("importer");
+            SynodClient refiner = connect("refiner"))
+        {
+            final Topic unreadable = await(Topics.on(blind.logs()).open("raw"));
+            assertRefused("--grant consume=raw", () -> unreadable.openProducer("p", Codec.utf8()));
+            await(unreadable.producer(Codec.utf8()).sendAll(List.of(record, record)));
+            for (final boolean isNew : List.of(true, false))
+            {
+                try (NumberedProducer<String> producer =
+                    await(Topics.on(importer.logs()).open("raw")).openProducer("p", Codec.utf8()))
+                {
+                    assertEquals(isNew, await(producer.send(1, record)).isPresent());
+                }
+            }
+            final Producer<String> refined = await(Topics.on(refiner.logs()).open("refined")).producer(Codec.utf8());
+            try (TopicListener listener = await(Topics.on(refiner.logs()).open("raw")).transform(
+                ConsumerOptions.group("refiner"), Codec.utf8(), await(AtomicAppender.open(refiner.logs(), "refinery")),
+                raw -> List.of(refined.encode(record.withValue("copy" + raw.sequence())))))
+            {
+                as("refiner", 0, "topic consume refined --limit 3", "copy3");
+                assertTrue(listener.status().isHealthy());
+            }
         }
     }
 

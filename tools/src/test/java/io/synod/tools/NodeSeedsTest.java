@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
+import java.util.stream.LongStream;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +22,13 @@ class NodeSeedsTest
     void allWorkloadsKeepTheirRulesOnTheSameNodes()
     {
         assertNull(NodeSeeds.run(3).failure());
+    }
+
+    @Test
+    void eachInputIsTransformedOnce()
+    {
+        LongStream.rangeClosed(1, Integer.getInteger("synod.seeds", 1))
+            .forEach(seed -> assertNull(NodeSeeds.Transforms.run(seed).failure()));
     }
 
     @Test

@@ -12,8 +12,8 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.tools.bank.TransactionSeeds;
 
 /**
- * The scenario {@code nodes}: transactions, a topic with a consumer group, atomic appends to a second topic, and logs
- * that come and go, all on the same simulated nodes.
+ * The scenario {@code nodes}: transactions, a topic with a consumer group, atomic appends to a second topic, exactly-
+ * once processing, and logs that come and go, all on the same simulated nodes.
  */
 public final class NodeSeeds
 {
@@ -32,6 +32,7 @@ public final class NodeSeeds
         return resultOf(seed, TransactionSeeds.withConsensus(seed)
             .and(new TopicWorkload("orders", 2, false).simulation())
             .and(new TopicWorkload("invoices", 2, true).simulation())
+            .and(TransformWorkload.simulation())
             .programs(1, NodeSeeds::createAndDrop)
             .trace(lines));
     }
@@ -68,6 +69,19 @@ public final class NodeSeeds
         public static TransactionSeeds.Result run(final long seed)
         {
             return resultOf(seed, new TopicWorkload("orders", 3, false).simulation());
+        }
+    }
+
+    /** Only the exactly-once processing from topic to topic. */
+    public static final class Transforms
+    {
+        private Transforms()
+        {
+        }
+
+        public static TransactionSeeds.Result run(final long seed)
+        {
+            return resultOf(seed, TransformWorkload.simulation());
         }
     }
 }

@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.topics.PartitionProducers.Partition;
+import io.synod.topics.format.ProducerMark;
+import io.synod.topics.format.RecordFormat;
+
+/**
+ * Sends records to a topic under a stable name, so that an application can safely resend them after its own crash.
+ * Open it with {@link Topic#openProducer}.
+ * <p>
+ * <b>Numbers.</b> The application gives each record a number, such as a line of a file or the id of a row. Numbers must
+ * rise, and may have gaps. After a restart, it sends again from its first unacknowledged record, or from any earlier
+ * one. Each record is then in the topic once, also if partitions were added meanwhile. A number must always stand for
+ * the same record. Duplicates are detected until retention deletes the original, and for at most 366 days without use.
+ * <p>
+ * <b>Failures.</b> The producer resends automatically after a failover. If the codec fails, the future fails with
+ * {@link IllegalArgumentException}, and nothing is sent. Any other failure ends the producer: all later sends fail too.
+ * Close it, open the name again, and resend. The reason {@link Reason#PRODUCER_FENCED} means that another instance has
+ * opened the name.
+ * <p>
+ * Any thread may call these methods, in the order of the numbers. Timeouts and callbacks are as for {@link Producer}.
+ *
+ * @param <T> the type of the values.
+ */
+public final class NumberedProducer<T> implements AutoCloseable
+{
+    private final Topic topic;
+    private final Producer<T> encoder;
+    private final PartitionProducers partitions;
+    private final AtomicReference<SynodException> failure = new AtomicReference<>();
+    /** Guards the fields below, and the order of the appends. */
+    private final ReentrantLock lock = new ReentrantLock();
+    /** The mark with the highest number that this or an earlier instance has sent. */
+    private ProducerMark highest;
+    private long lastNumber;
+
+    private NumberedProducer(final Topic topic, final Producer<T> encoder, final PartitionProducers partitions)
+    {
+        this.topic = topic;
+        this.encoder = encoder;
+        this.partitions = partitions;
+        highest = partitions.all().stream().map(Partition::found).max(Comparator.comparingLong(ProducerMark::number))
+            .orElseThrow();
+    }
+
+    static <T> NumberedProducer<T> open(final Topic topic, final String name, final Producer<T> encoder)
+        throws InterruptedException
+    {
+        // A missing right to read must show now, and not only after the first crash.
+        topic.await(topic.partitionLog(0)::endSequence, "read the " + topic + " for a numbered producer");
+        final PartitionProducers partitions = new PartitionProducers(topic, name);
+        try
+        {
+            partitions.openMissing();
+        }
+        catch (final InterruptedException | RuntimeException | Error ex)
+        {
+            partitions.close();
+            throw ex;
+        }
+        return new NumberedProducer<>(topic, encoder, partitions);
+    }
+
+    /**
+     * Sends a record, unless the topic has it. The record gains the header {@code synod.number}. When partitions have
+     * been added, one call waits until all earlier records are acknowledged.
+     *
+     * @param number positive, with at most 18 digits, and higher than in the previous call.
+     * @return a future that completes when the record is committed; with an empty result if it was a duplicate.
+     * @throws IllegalArgumentException if the number is invalid.
+     * @throws InterruptedException if this thread is interrupted while it waits. The record is not sent.
+     */
+    public CompletableFuture<Optional<RecordId>> send(final long number, final ProducerRecord<T> record)
+        throws InterruptedException
+    {
+        return sendAll(number, List.of(record));
+    }
+
+    /**
+     * Like {@link #send}, for several records that are stored atomically as by {@link Producer#sendAll}. They share one
+     * number, and the result is the place of the first.
+     *
+     * @throws InterruptedException if this thread is interrupted while it waits. The records are not sent.
+     */
+    public CompletableFuture<Optional<RecordId>> sendAll(final long number, final List<ProducerRecord<T>> records)
+        throws InterruptedException
+    {
+        ProducerRecord.requireOnePartition(records);
+        lock.lockInterruptibly();
+        try
+        {
+            if (number <= lastNumber || number > ProducerMark.MAX_NUMBER)
+            {
+                throw new IllegalArgumentException("number=" + number + " must be above " + lastNumber + ", with at " +
+                    "most 18 digits: the numbers of an open producer must rise");
+            }
+            return failure.get() != null ? CompletableFuture.failedFuture(failure.get()) : sendInOrder(number, records);
+        }
+        finally
+        {
+            lock.unlock();
+        }
+    }
+
+    private CompletableFuture<Optional<RecordId>> sendInOrder(final long number, final List<ProducerRecord<T>> records)
+        throws InterruptedException
+    {
+        try
+        {
+            records.get(0).partition().ifPresent(topic::checked);
+            final ProducerMark mark = markOf(number);
+            final int partition = partitionOf(records.get(0), mark);
+            final Partition target = partitions.all().get(partition);
+            final boolean isDuplicate = number < mark.since() || number <= target.found().number();
+            final CompletableFuture<Optional<RecordId>> sent = isDuplicate ?
+                CompletableFuture.completedFuture(Optional.empty()) :
+                target.append(commandsOf(records, mark)).handle((first, ex) -> idOf(partition, first, ex));
+            lastNumber = number;
+            highest = number > highest.number() ? mark : highest;
+            return sent;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return Producer.unencoded(ex);
+        }
+        catch (final SynodException ex)
+        {
+            return CompletableFuture.failedFuture(end(ex));
+        }
+    }
+
+    /**
+     * A number that may have been sent before goes to the same partition as then. A new one starts to use added
+     * partitions only when all earlier numbers are stored, so the highest mark tells how to treat each of them.
+     */
+    private ProducerMark markOf(final long number) throws InterruptedException
+    {
+        if (number <= highest.number() || topic.partitions() == highest.partitions())
+        {
+            topic.known().requireComplete();
+            return new ProducerMark(number, highest.partitions(), highest.since());
+        }
+        try
+        {
+            for (final Partition partition : partitions.all())
+            {
+                partition.last().get();
+            }
+        }
+        catch (final ExecutionException ex)
+        {
+            throw Futures.failure("send to the " + topic + " after an earlier failure", ex);
+        }
+        if (partitions.all().size() < topic.partitions())
+        {
+            openAdded();
+        }
+        return new ProducerMark(number, partitions.all().size(), number);
+    }
+
+    private void openAdded() throws InterruptedException
+    {
+        try
+        {
+            partitions.openMissing();
+        }
+        catch (final InterruptedException ex)
+        {
+            end(new SynodException(Reason.INTERRUPTED, "interrupted while opening added partitions", ex));
+            throw ex;
+        }
+    }
+
+    private int partitionOf(final ProducerRecord<T> record, final ProducerMark mark)
+    {
+        if (record.partition().orElse(0) >= partitions.all().size())
+        {
+            throw new IllegalArgumentException("number " + mark.number() + " was in use before partition " +
+                record.partition().getAsInt() + " was added: a number must always stand for the same record");
+        }
+        // The numbers may be multiples of the number of partitions.
+        return record.partition().orElseGet(() -> Murmur2.partitionOf(
+            record.key() != null ? record.key() : RecordFormat.utf8(Long.toString(mark.number())), mark.partitions()));
+    }
+
+    private List<byte[]> commandsOf(final List<ProducerRecord<T>> records, final ProducerMark mark)
+    {
+        final RecordFormat.Field header = mark.toHeader();
+        final List<byte[]> commands = new ArrayList<>(records.size());
+        records.forEach(record -> commands.add(encoder.commandOf(record.withOnly(header))));
+        return commands;
+    }
+
+    private Optional<RecordId> idOf(final int partition, final Long sequence, final Throwable thrown)
+    {
+        if (thrown != null)
+        {
+            throw new CompletionException(end(thrown));
+        }
+        return Optional.of(new RecordId(partition, sequence));
+    }
+
+    /** Makes later sends fail, and returns the exception for this one. */
+    private Throwable end(final Throwable thrown)
+    {
+        final Throwable cause = Futures.causeOf(thrown);
+        final Throwable explained = cause instanceof SynodException ended ? topic.explained(ended) : cause;
+        failure.compareAndSet(null, Futures.failure("send to the " + topic + " after an earlier failure", explained));
+        return explained;
+    }
+
+    /** Releases the connections, without waiting. Unacknowledged records fail, and may or may not be in the topic. */
+    @Override
+    public void close()
+    {
+        failure.compareAndSet(null, new SynodException(Reason.CLOSED, "the producer was closed"));
+        partitions.close();
+    }
+}

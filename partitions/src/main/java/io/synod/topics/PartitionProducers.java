@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+
+import io.synod.LogProducer;
+import io.synod.LogTruncatedException;
+import io.synod.ProducerOptions;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.topics.format.ProducerMark;
+import io.synod.topics.format.RecordFormat;
+
+/**
+ * The {@link LogProducer}s of one name in all partitions of a topic. One thread at a time uses it, and any may close
+ * it.
+ * <p>
+ * Partition 0 decides between instances. Each opens it before it looks up the partitions, and again, with the same
+ * epoch, after it has opened the others. So whichever instance comes later knows and fences every partition that an
+ * earlier one may use.
+ */
+final class PartitionProducers
+{
+    /** A quiet partition must not forget the name while the others use it. */
+    private static final ProducerOptions OPTIONS = ProducerOptions.defaults().withExpiry(Duration.ofDays(366));
+
+    /** One partition. The log counts the producer's commands without gaps, so its numbers are not the application's. */
+    static final class Partition
+    {
+        private LogProducer producer;
+        private long commands;
+        private ProducerMark found = ProducerMark.NONE;
+        private CompletableFuture<Long> last = CompletableFuture.completedFuture(0L);
+
+        /** The mark of the last record that an earlier instance has stored here. */
+        ProducerMark found()
+        {
+            return found;
+        }
+
+        /** The last append. If it succeeds, so have all before it. */
+        CompletableFuture<Long> last()
+        {
+            return last;
+        }
+
+        CompletableFuture<Long> append(final List<byte[]> records) throws InterruptedException
+        {
+            last = records.size() == 1 ?
+                producer.append(commands + 1, records.get(0)) : producer.appendAll(commands + 1, records);
+            commands += records.size();
+            return last;
+        }
+    }
+
+    private final Topic topic;
+    private final String name;
+    private final List<Partition> partitions = new ArrayList<>();
+    private final List<CompletableFuture<LogProducer>> openings = new CopyOnWriteArrayList<>();
+    private volatile boolean isClosed;
+
+    PartitionProducers(final Topic topic, final String name)
+    {
+        this.topic = topic;
+        this.name = name;
+    }
+
+    List<Partition> all()
+    {
+        return partitions;
+    }
+
+    /** Opens the partitions that are not open yet. No append may be in flight. After a failure, close this. */
+    void openMissing() throws InterruptedException
+    {
+        final int known = partitions.size();
+        if (known == 0)
+        {
+            add(open(0, OPTIONS));
+        }
+        else
+        {
+            confirm();
+        }
+        for (final CompletableFuture<LogProducer> opening : IntStream
+            .range(partitions.size(), topic.allPartitions().length).mapToObj(each -> open(each, OPTIONS)).toList())
+        {
+            add(opening);
+        }
+        confirm();
+        for (int partition = known; partition < partitions.size(); partition++)
+        {
+            partitions.get(partition).found = readLastMark(partition);
+        }
+    }
+
+    private CompletableFuture<LogProducer> open(final int partition, final ProducerOptions options)
+    {
+        final CompletableFuture<LogProducer> opening = topic.partitionLog(partition).openProducer(name, options);
+        openings.add(opening);
+        if (isClosed)
+        {
+            close();
+        }
+        return opening;
+    }
+
+    private void add(final CompletableFuture<LogProducer> opening) throws InterruptedException
+    {
+        final Partition partition = new Partition();
+        partition.producer = await(opening);
+        partition.commands = partition.producer.lastNumber();
+        partitions.add(partition);
+    }
+
+    /** Fails if another instance has opened partition 0 since. */
+    private void confirm() throws InterruptedException
+    {
+        final Partition first = partitions.get(0);
+        first.producer.close();
+        first.producer = await(open(0, OPTIONS.withEpoch(first.producer.epoch())));
+    }
+
+    /** Returns {@link ProducerMark#NONE} also if retention has deleted the record, and so all before it. */
+    private ProducerMark readLastMark(final int partition) throws InterruptedException
+    {
+        final Partition state = partitions.get(partition);
+        if (state.commands == 0)
+        {
+            return ProducerMark.NONE;
+        }
+        // A duplicate appends nothing, and returns the sequence of the original.
+        final long sequence = await(state.producer.append(state.commands, new byte[0]));
+        final List<RecordFormat> records = new ArrayList<>();
+        try (Subscription reader = topic.partitionLog(partition).subscribe(sequence,
+            (read, timeNs, session, bytes, offset, length) -> records.add(RecordFormat.decode(bytes, offset, length))))
+        {
+            if (reader.poll(1, Duration.ofSeconds(Futures.TIMEOUT_S)) == 0)
+            {
+                throw Futures.failure(action(), new TimeoutException());
+            }
+            return ProducerMark.of(records.get(0)).filter(mark -> mark.partitions() <= partitions.size())
+                .orElseThrow(() -> new IllegalArgumentException("it has no valid header " + ProducerMark.HEADER));
+        }
+        catch (final LogTruncatedException ex)
+        {
+            return ProducerMark.NONE;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new SynodException(Reason.REJECTED, "cannot " + action() + ", because its last record in " +
+                "partition " + partition + " was not sent through Topic.openProducer: choose another name", ex);
+        }
+    }
+
+    private <R> R await(final CompletableFuture<R> request) throws InterruptedException
+    {
+        return topic.await(() -> request, action());
+    }
+
+    private String action()
+    {
+        return "open the producer '" + name + "' of the " + topic;
+    }
+
+    void close()
+    {
+        isClosed = true;
+        for (final CompletableFuture<LogProducer> opening : openings)
+        {
+            opening.completeExceptionally(new SynodException(Reason.CLOSED, "the producer was closed"));
+            final Future<?> unused = opening.thenAccept(LogProducer::close);
+        }
+    }
+}

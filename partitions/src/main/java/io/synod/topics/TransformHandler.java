@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.synod.Codec;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.messaging.AtomicAppender;
+
+/** Runs a {@link Transformer} as the handler of a listener. It returns when the outputs of a batch are committed. */
+final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
+{
+    /** How long a close waits for a request. It is safe to give up, because the position shows what was committed. */
+    private static final long PATIENCE_MS = 1000;
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final Topic input;
+    private final Transformer<T> transformer;
+    /** Null until the listener has started. */
+    private volatile TopicListener listener;
+
+    private TransformHandler(final Topic input, final Transformer<T> transformer)
+    {
+        this.input = input;
+        this.transformer = transformer;
+    }
+
+    static <T> TopicListener start(
+        final Topic input, final ConsumerOptions options, final Codec<T> codec, final AtomicAppender appender,
+        final Function<TopicRecord<T>, List<EncodedRecord>> function) throws InterruptedException
+    {
+        if (Objects.requireNonNull(options, "options must not be null").group().isEmpty() ||
+            options.commitInterval().isEmpty())
+        {
+            throw new IllegalArgumentException("transform needs a group that commits automatically: use " +
+                "ConsumerOptions.group(name), without withManualCommit");
+        }
+        final TransformHandler<T> handler =
+            new TransformHandler<>(input, new Transformer<>(input, options.group().get(), appender, function));
+        handler.listener = input.listenInBatches(options, codec, handler);
+        return handler.listener;
+    }
+
+    @Override
+    public void accept(final List<TopicRecord<T>> records)
+    {
+        while (!transformer.isDone(records))
+        {
+            final CompletableFuture<Void> request = transformer.advance(records);
+            while (!hasEnded(request))
+            {
+                giveUpIfClosed();
+            }
+        }
+    }
+
+    private boolean hasEnded(final CompletableFuture<Void> request)
+    {
+        try
+        {
+            request.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return true;
+        }
+        catch (final TimeoutException | InterruptedException ex)
+        {
+            // An interrupt does not stop a listener.
+            return false;
+        }
+        catch (final ExecutionException ex)
+        {
+            if (!Futures.reasonOf(ex).isTransient() && !(ex.getCause() instanceof RejectedExecutionException))
+            {
+                throw new Delivery.Aborted(Futures.failure("append the outputs for the " + input, ex));
+            }
+            giveUpIfClosed();
+            LockSupport.parkNanos(RETRY_NS);
+            return true;
+        }
+    }
+
+    private void giveUpIfClosed()
+    {
+        if (listener != null && listener.isStopping())
+        {
+            throw new Delivery.Aborted(new SynodException(Reason.CLOSED, "the listener was closed"));
+        }
+    }
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import io.synod.LogPosition;
+import io.synod.annotation.Internal;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.AtomicBatch;
+
+/**
+ * The rules of {@link Topic#transform}. An ordinary consumer group delivers each record at least once. The outputs are
+ * appended together with a position, on the condition that the position has not changed, and records before that
+ * position are left out. The caller repeats {@link #advance} until {@link #isDone}.
+ * <p>
+ * It never blocks, so that simulations can run it, and it is thread-safe.
+ *
+ * @param <T> the type of the input's values.
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public final class Transformer<T>
+{
+    private static final int MAX_NAME_LENGTH = 255;
+    /** Leaves space for the position. */
+    private static final int MAX_OUTPUT_LENGTH = AtomicBatch.MAX_LENGTH - 1024;
+    /** At least what a batch adds to a command and the name of its log. */
+    private static final int OUTPUT_OVERHEAD = 32;
+
+    private final Topic input;
+    private final String group;
+    private final AtomicAppender appender;
+    private final Function<TopicRecord<T>, List<EncodedRecord>> function;
+    /** The last position seen in the appender, by partition. One that is out of date only costs a rejected batch. */
+    private final Map<Integer, LogPosition> positions = new ConcurrentHashMap<>();
+
+    /** Sends no request. */
+    public Transformer(
+        final Topic input, final String group, final AtomicAppender appender,
+        final Function<TopicRecord<T>, List<EncodedRecord>> function)
+    {
+        this.input = input;
+        this.group = group;
+        this.appender = Objects.requireNonNull(appender, "appender must not be null");
+        this.function = Objects.requireNonNull(function, "function must not be null");
+        if (nameOf(Topics.MAX_PARTITIONS).length() > MAX_NAME_LENGTH)
+        {
+            throw new IllegalArgumentException("the names of the " + input + " and the group '" + group + "' are " +
+                "too long for an offset of an appender: use at most 249 characters for both");
+        }
+    }
+
+    private String nameOf(final int partition)
+    {
+        return group + ":" + input.name() + "/" + partition;
+    }
+
+    /** Returns whether the outputs of these consecutive records of one partition are known to be committed. */
+    public boolean isDone(final List<TopicRecord<T>> records)
+    {
+        final TopicRecord<T> last = records.get(records.size() - 1);
+        final LogPosition stored = positions.get(last.partition());
+        return stored != null && covers(stored, last.logPosition());
+    }
+
+    /** A record that has replaced a lost one may have the same sequence, but has another log or a later time. */
+    private static boolean covers(final LogPosition stored, final LogPosition after)
+    {
+        return after.nextSequence() <= stored.nextSequence() && (stored.logId() == LogPosition.UNKNOWN_LOG ||
+            (after.logId() == stored.logId() && after.timeNs() <= stored.timeNs()));
+    }
+
+    /**
+     * Reads the position, or calls the function on this thread and appends as many outputs as fit in a batch. It throws
+     * what the function throws. The future fails only if a request does, and the call can then be repeated.
+     */
+    public CompletableFuture<Void> advance(final List<TopicRecord<T>> records)
+    {
+        final int partition = records.get(0).partition();
+        final LogPosition stored = positions.remove(partition);
+        if (stored == null)
+        {
+            return readPosition(partition);
+        }
+        final AtomicBatch batch = new AtomicBatch();
+        final LogPosition next = fill(batch, stored, records);
+        return appender.append(batch.moveOffset(nameOf(partition), stored, next)).thenAccept(isAppended ->
+        {
+            if (isAppended)
+            {
+                positions.put(partition, next);
+            }
+        });
+    }
+
+    /**
+     * The appender outlasts a restore and a drop of the input, but the records in hand do not follow its position then.
+     * The input's log fails in both cases.
+     */
+    private CompletableFuture<Void> readPosition(final int partition)
+    {
+        return appender.position(nameOf(partition)).thenCompose(
+            stored -> input.partitionLog(partition).endSequence().thenRun(() -> positions.put(partition, stored)));
+    }
+
+    /** Returns the position after the last record whose outputs were added. */
+    private LogPosition fill(final AtomicBatch batch, final LogPosition stored, final List<TopicRecord<T>> records)
+    {
+        LogPosition next = stored;
+        long length = 0;
+        for (final TopicRecord<T> record : records)
+        {
+            if (covers(stored, record.logPosition()))
+            {
+                continue;
+            }
+            final List<EncodedRecord> outputs = Objects.requireNonNull(
+                function.apply(record), "the function returned null: return an empty list for no output");
+            final long added = lengthOf(outputs);
+            length += added;
+            if (length > MAX_OUTPUT_LENGTH)
+            {
+                break;
+            }
+            outputs.forEach(output -> batch.add(output.log(), output.command()));
+            next = record.logPosition();
+        }
+        return next;
+    }
+
+    private static long lengthOf(final List<EncodedRecord> outputs)
+    {
+        long length = 0;
+        for (final EncodedRecord output : outputs)
+        {
+            length += (long)OUTPUT_OVERHEAD + output.log().length() + output.command().length;
+        }
+        if (length > MAX_OUTPUT_LENGTH)
+        {
+            throw new IllegalArgumentException("the outputs of one record have " + length + " bytes, but at most " +
+                MAX_OUTPUT_LENGTH + " can be appended atomically");
+        }
+        return length;
+    }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.nodes;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+import io.synod.Codec;
+import io.synod.LogOptions;
+import io.synod.messaging.AtomicAppender;
+import io.synod.simulation.LogsHost;
+import io.synod.simulation.LogsSimulation;
+import io.synod.simulation.Simulation;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.EncodedRecord;
+import io.synod.topics.ProducerRecord;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicConsumer;
+import io.synod.topics.TopicRecord;
+import io.synod.topics.Topics;
+import io.synod.topics.Transformer;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.lag.GroupsKind;
+
+/**
+ * The consumers of a group run the production {@link Transformer} while they join, leave, crash and stall. The input
+ * with sequence n has n modulo 3 outputs, in the partition with the same number. In the end, each output partition must
+ * contain exactly these, in order.
+ */
+final class TransformWorkload
+{
+    private static final String INPUT = "raw";
+    private static final String OUTPUT = "refined";
+    private static final String GROUP = "refinery";
+    private static final int PARTITIONS = 2;
+    private static final String LAST = "last";
+
+    private final LogsHost host;
+    private final AtomicAppender appender;
+    private final Topic input;
+    private final Topic output;
+
+    private TransformWorkload(final LogsHost host, final AtomicAppender appender, final Topic input, final Topic output)
+    {
+        this.host = host;
+        this.appender = appender;
+        this.input = input;
+        this.output = output;
+    }
+
+    static LogsSimulation simulation()
+    {
+        return Simulation.ofLogs(new GroupsKind(), new AtomicAppender.AppenderKind(), new AtomicAppender.TargetKind())
+            .atStart(host -> open(host).thenCompose(
+                opened -> opened.begin(opened.input).thenCompose(begun -> opened.begin(opened.output))))
+            .programs(1, host -> open(host).thenCompose(opened -> Loops.repeat(host, 60, host::isFaultPeriod,
+                () -> Loops.orUnknown(append(opened.input, host.random().nextInt(PARTITIONS), "")))))
+            .programs(3, host -> open(host).thenCompose(
+                opened -> Loops.repeat(host, 200, host::isFaultPeriod, opened::transformForAWhile)))
+            .atEnd(host -> open(host).thenCompose(TransformWorkload::finish));
+    }
+
+    private static CompletableFuture<TransformWorkload> open(final LogsHost host)
+    {
+        final Topics topics = Topics.on(host.logs());
+        return Loops.untilDone(() -> AtomicAppender.open(host.logs(), GROUP).thenCompose(appender ->
+            topics.create(INPUT, PARTITIONS).thenCombine(
+                topics.create(OUTPUT, PARTITIONS, appender.targetOptions(LogOptions.defaults())),
+                (input, output) -> new TransformWorkload(host, appender, input, output))));
+    }
+
+    /** Stores the group's first offsets, because {@link Topic#consumer} blocks to do that. */
+    private CompletableFuture<?> begin(final Topic topic)
+    {
+        return Loops.untilDone(() -> storeOf(topic).commit(Txn.of(IntStream.range(0, PARTITIONS).mapToObj(each ->
+            new GroupKeys(GROUP).putOffset(each, GroupOffset.first(topic.partitionLog(each).logId())))
+            .toArray(Op[]::new))));
+    }
+
+    private Store storeOf(final Topic topic)
+    {
+        return Store.on(topic.groupsLog(), host.executor(), host.clock());
+    }
+
+    private static EncodedRecord encode(final Topic topic, final int partition, final String value)
+    {
+        return topic.producer(Codec.utf8()).encode(ProducerRecord.of(null, value).withPartition(partition));
+    }
+
+    private static CompletableFuture<Long> append(final Topic topic, final int partition, final String value)
+    {
+        return topic.partitionLog(partition).appendAsync(encode(topic, partition, value).command());
+    }
+
+    private static List<String> valuesFor(final long sequence)
+    {
+        return LongStream.range(0, sequence % 3).mapToObj(each -> sequence + "." + each).toList();
+    }
+
+    private CompletableFuture<?> transformForAWhile()
+    {
+        final BooleanSupplier hasTime = Loops.forUpTo(host, 8_000);
+        return transform(() -> hasTime.getAsBoolean() && host.isFaultPeriod(), new long[PARTITIONS]);
+    }
+
+    /** A handler cannot block here, so the consumer commits manually, and sometimes, once a batch is done. */
+    private CompletableFuture<?> transform(final BooleanSupplier continues, final long[] doneThrough)
+    {
+        final Transformer<String> transformer = new Transformer<>(input, GROUP, appender, record ->
+            valuesFor(record.sequence()).stream().map(value -> encode(output, record.partition(), value)).toList());
+        final List<TopicRecord<String>> batch = new ArrayList<>();
+        final TopicConsumer consumer =
+            input.simulatedBatchConsumer(storeOf(input), options(), Codec.utf8(), batch::addAll);
+        return Loops.repeat(host, 30, continues, () ->
+        {
+            batch.clear();
+            poll(consumer, 1 + host.random().nextInt(8));
+            return batch.isEmpty() ? CompletableFuture.completedFuture(null) :
+                repeatUntil(() -> transformer.isDone(batch), () -> Loops.orUnknown(transformer.advance(batch)))
+                .thenRun(() -> onDone(consumer, batch.get(batch.size() - 1), doneThrough));
+        }).thenCompose(ended -> consumer.closeAsync().exceptionally(lost -> null));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void onDone(final TopicConsumer consumer, final TopicRecord<String> last, final long[] doneThrough)
+    {
+        doneThrough[last.partition()] = last.sequence();
+        if (host.random().nextInt(4) == 0)
+        {
+            consumer.commit();
+        }
+    }
+
+    private CompletableFuture<Void> repeatUntil(final BooleanSupplier isDone, final Supplier<CompletableFuture<?>> step)
+    {
+        return Loops.repeat(host, 5, () -> !isDone.getAsBoolean(), step);
+    }
+
+    private static ConsumerOptions options()
+    {
+        return ConsumerOptions.group(GROUP).withName("transformer").withLease(Duration.ofSeconds(2)).withManualCommit();
+    }
+
+    private static int poll(final TopicConsumer consumer, final int limit)
+    {
+        try
+        {
+            return consumer.poll(limit, Duration.ZERO);
+        }
+        catch (final InterruptedException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    /** Transforms all inputs up to a last one in each partition, and then reads the outputs up to a last one. */
+    private CompletableFuture<?> finish()
+    {
+        final long[] doneThrough = new long[PARTITIONS];
+        return appendLast(input).thenCompose(ends -> transform(
+            () -> IntStream.range(0, PARTITIONS).anyMatch(each -> doneThrough[each] < ends.get(each)), doneThrough))
+            .thenCompose(done -> host.after(Duration.ofSeconds(5))).thenCompose(delivered -> appendLast(output))
+            .thenCompose(ends -> check(doneThrough));
+    }
+
+    private CompletableFuture<List<Long>> appendLast(final Topic topic)
+    {
+        final List<CompletableFuture<Long>> ends = IntStream.range(0, PARTITIONS)
+            .mapToObj(each -> Loops.untilDone(() -> append(topic, each, LAST))).toList();
+        return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
+            .thenApply(all -> ends.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<?> check(final long[] inputs)
+    {
+        final List<List<String>> found = IntStream.range(0, PARTITIONS).<List<String>>mapToObj(ArrayList::new).toList();
+        final TopicConsumer reader = output.simulatedConsumer(
+            storeOf(output), options(), Codec.utf8(), record -> found.get(record.partition()).add(record.value()));
+        return repeatUntil(() -> found.stream().allMatch(values -> values.contains(LAST)),
+            () -> CompletableFuture.completedFuture(poll(reader, 1000)))
+            .thenRun(() -> IntStream.range(0, PARTITIONS).forEach(each -> check(each, inputs[each], found.get(each))))
+            .thenCompose(checked -> reader.closeAsync());
+    }
+
+    private static void check(final int partition, final long inputs, final List<String> found)
+    {
+        final List<String> expected =
+            LongStream.rangeClosed(1, inputs).boxed().flatMap(sequence -> valuesFor(sequence).stream()).toList();
+        if (!expected.equals(found.subList(0, found.indexOf(LAST))))
+        {
+            throw new AssertionError("X1: the outputs of the " + inputs + " inputs of partition " + partition +
+                " are not each there once and in order: " + found);
+        }
+    }
+}
