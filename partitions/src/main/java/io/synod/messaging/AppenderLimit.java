@@ -14,9 +14,9 @@ import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.engine.ShareLimit;
 
 /**
- * Holds back batches while an appender's outbox is too large in total. The leader replaces them before they are in the
- * log, so replicas with another heap or another release still agree. It also replaces a batch for a target that its
- * client may not write to.
+ * Rejects batches while an appender's outbox is too large, and batches for a target that the client may not write to.
+ * The leader replaces such a batch with a rejection before it is in the log, so replicas with another heap size or
+ * release still agree.
  */
 final class AppenderLimit extends ShareLimit
 {
@@ -27,7 +27,7 @@ final class AppenderLimit extends ShareLimit
         this.outboxBytes = outboxBytes;
     }
 
-    /** The share is what the node's budget has left after all states, including this outbox. */
+    /** The heap limit here is what the node's budget has left after all states, including this outbox. */
     boolean isFull()
     {
         return outboxBytes.getAsLong() >= Math.min(AtomicAppender.MAX_UNDELIVERED, share().ownLimit());

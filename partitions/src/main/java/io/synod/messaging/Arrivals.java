@@ -15,8 +15,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * Waits for an appender's commands to arrive in one target, with a single query for all batches in flight. It serves
- * one log id in one cluster: after a restore or a drop, the same numbers may stand for other commands.
+ * Waits for an appender's commands to arrive in one target, with a single query for all batches in flight. It must be
+ * replaced after a restore or a drop, because message numbers are then reused for other commands.
  */
 final class Arrivals
 {
@@ -84,7 +84,10 @@ final class Arrivals
             }));
     }
 
-    /** If the sender's handle still works afterwards, the target's is not from a later cluster. */
+    /**
+     * Opens the target, and then queries the appender. That query fails if the cluster was restored meanwhile, so both
+     * handles belong to the same cluster.
+     */
     private CompletableFuture<OrderedLog> open()
     {
         return AppenderLink.openSame(logs, target, targetId, "log " + target + " was dropped, and its commands with it")

@@ -11,18 +11,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.synod.MachineContext;
 
 /**
- * Carries a replica's outbox to the targets while the replica leads, as an ordinary client. Safety does not depend on
+ * Delivers a replica's outbox to the targets while the replica leads, as an ordinary client. Safety does not depend on
  * it: the outbox holds only decided messages and the targets drop duplicates, so two couriers may send at once.
  * <p>
  * It runs on a {@link CourierExecutor}, and has no timer while the outbox is empty.
  */
 final class Courier
 {
-    /** How often it checks for leadership, retries, and may report deliveries to its own log. */
+    /** The interval at which it checks for leadership, retries, and acknowledges deliveries in its own log. */
     static final long TICK_MS = 25;
-    /** A report is a command on all replicas, so a few deliveries wait for this many ticks. */
+    /**
+     * An acknowledgement is a command on all replicas, so small deliveries are acknowledged only after this many ticks.
+     */
     private static final int TICKS_PER_REPORT = 8;
-    /** Sending visits each link. With more, the background thread does it once for many commands. */
+    /**
+     * Sending iterates over all links. Above this number, the background thread sends once for many commands, instead
+     * of the state machine's thread after each.
+     */
     private static final int MAX_LINKS_AT_ONCE = 64;
     private static final long DISCARD_ALARM_MS = 60_000;
 
@@ -141,7 +146,10 @@ final class Courier
         }
     }
 
-    /** During a hold the command has no effect, except that it advances replicated time, so that the hold expires. */
+    /**
+     * Removes delivered messages from the outbox, with a command. While the outbox is paused, the command only advances
+     * replicated time, so that the pause can expire.
+     */
     private void acknowledge()
     {
         final List<CourierLink> due = links.values().stream().filter(CourierLink::isAheadOfOutbox).toList();

@@ -27,7 +27,7 @@ import io.synod.messaging.codec.FieldWriter;
 final class CourierLink
 {
     private static final int BATCH_LENGTH = 32 << 10;
-    /** Few, so that batches grow under load. */
+    /** The most batches in flight. It is small, so that batches grow under load. */
     private static final int MAX_IN_FLIGHT = 2;
     /** The commands of atomic appends travel one by one, so that each has its own sequence. */
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
@@ -49,7 +49,7 @@ final class CourierLink
     /** The last message that was sent; null if there is no target. */
     private OutboxQueue.Item sent;
     private long delivered;
-    /** What was sent since the last acknowledgement. */
+    /** The bytes sent since the last acknowledgement. */
     private long sentBytes;
     private int inFlight;
     /** Increases with each failure, so that the responses to earlier requests are ignored. */
@@ -92,7 +92,10 @@ final class CourierLink
         send();
     }
 
-    /** Only the catalog decides this: a target that merely fails must get its messages later. */
+    /**
+     * Discards the messages if the catalog shows that the target was dropped or replaced. Failures of the target are no
+     * reason, because it must receive its messages when it recovers.
+     */
     private void discardIfDropped()
     {
         final long through = queue.releasedThrough();
@@ -127,7 +130,10 @@ final class CourierLink
             isAppender ? TargetCheck.accepts(options, context.logName()) : Messaging.hasOutbox(options)).isPresent();
     }
 
-    /** The lookup follows the opening, so it describes the same log, or one that has replaced it. */
+    /**
+     * Checks that an opened log is a target of this appender. The lookup comes after the opening, so it describes that
+     * log or a newer one, and never an older one.
+     */
     private CompletableFuture<OrderedLog> checked(final OrderedLog log)
     {
         return !isAppender ? CompletableFuture.completedFuture(log) : lookUp().thenApply(found ->

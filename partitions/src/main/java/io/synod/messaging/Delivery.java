@@ -8,7 +8,10 @@ import org.agrona.DirectBuffer;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.MalformedException;
 
-/** An envelope with one command of an atomic append. A target and its readers judge it by the same rule. */
+/**
+ * An envelope with one command of an atomic append. A target's state machine and its readers both use this class to
+ * detect duplicates and gaps, so they skip the same commands.
+ */
 @SuppressWarnings("ArrayRecordComponent")
 record Delivery(int senderId, String sender, long acknowledged, long number, byte[] command)
 {
@@ -34,7 +37,10 @@ record Delivery(int senderId, String sender, long acknowledged, long number, byt
         return messages.get(0);
     }
 
-    /** The sender is ahead only if an earlier log of this name received its first commands. */
+    /**
+     * Returns whether this command directly follows the last one received. The acknowledged number exceeds {@code last}
+     * only if a dropped log of the same name received the first commands.
+     */
     boolean isNextAfter(final long last)
     {
         return number == Math.max(last, acknowledged) + 1;

@@ -30,7 +30,7 @@ public final class MessageLink
     final NavigableMap<Long, byte[]> sentMessages = new TreeMap<>();
     /** The messages that the target has applied after {@link #acknowledged}, as far as they can be read. */
     final NavigableMap<Long, byte[]> appliedMessages = new TreeMap<>();
-    /** Where the target has these messages. */
+    /** The sequences of these messages in the target's log. */
     final NavigableMap<Long, Long> appliedSequences = new TreeMap<>();
 
     long acknowledged;

@@ -152,7 +152,7 @@ final class MessagingHost implements ReplicatedStateMachine
 
     private long deliver(final Batch batch, final long timeNs)
     {
-        // The sender is ahead only if an earlier log of this name received its first messages.
+        // The acknowledged number is higher only if a dropped log of this name received the first messages.
         long last = Math.max(received.getOrDefault(batch.senderId(), 0L), batch.acknowledged());
         long number = batch.firstNumber();
         for (final byte[] message : batch.messages())

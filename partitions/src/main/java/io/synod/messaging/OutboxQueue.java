@@ -33,7 +33,7 @@ final class OutboxQueue
     final String target;
     /** The last acknowledged message, which is no longer part of the queue. */
     private volatile Item head;
-    /** The courier may send up to this number. It lags only while the outbox is held. */
+    /** The courier may send up to this number. It is below the last message's only while the outbox is paused. */
     private volatile long releasedThrough;
     private Item tail;
     private long bytes;

@@ -12,10 +12,10 @@ import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
-/** The replicated state of a sender: a queue for each target, and the hold of a {@link ConsistentCut}. */
+/** The replicated state of a sender: a queue for each target, and whether a {@link ConsistentCut} has paused it. */
 final class OutboxState implements MessageOutbox
 {
-    /** A hold expires, because the client that takes the cut may die. */
+    /** A pause expires after this time, because the client that takes the cut may die. */
     private static final long HOLD_NS = 2_000_000_000L;
     private static final long NOT_HELD = 0;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*");
@@ -125,7 +125,10 @@ final class OutboxState implements MessageOutbox
         return hadNews;
     }
 
-    /** A cut must keep each message that its target may have received only after its own point of the cut. */
+    /**
+     * Removes delivered messages, unless the outbox is paused. A target may have received them after its point in the
+     * cut, so a restore must find them in the outbox.
+     */
     void acknowledge(final String target, final long through)
     {
         final OutboxQueue queue = byTarget.get(target);

@@ -45,7 +45,10 @@ record StoredPosition(long sequence, long timeNs, long seal)
         return List.of(sequence, timeNs, seal);
     }
 
-    /** A batch may come between the three queries, so a seal that does not match counts only if it is read twice. */
+    /**
+     * Reads the three offsets with one query each. A batch may commit between the queries, so if the seal does not
+     * match, it reads again until it gets the same values twice.
+     */
     static CompletableFuture<StoredPosition> read(final AppenderLink link, final String name)
     {
         return read(link, namesOf(name), null);

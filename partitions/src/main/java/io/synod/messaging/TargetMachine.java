@@ -13,9 +13,9 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
 
 /**
- * The state machine of a log that an {@link AtomicAppender} appends to. After a failover, a courier may put a command
- * into the log twice, or after a gap. This machine notes those sequences, so that a {@link TargetReader} can start
- * anywhere.
+ * The state machine of a log that an {@link AtomicAppender} appends to. After a failover, a courier may append a
+ * command twice, or before an earlier one that was lost. Readers must skip such commands. This machine records their
+ * sequences, so that a {@link TargetReader} can start anywhere in the log.
  */
 final class TargetMachine implements ReplicatedStateMachine
 {
@@ -30,7 +30,7 @@ final class TargetMachine implements ReplicatedStateMachine
     private final String appender;
     /** The number of the last command received, by the id of the appender's log. */
     private final Map<Integer, Long> received = new TreeMap<>();
-    /** The runs of deliveries that do not count, from their first to their last sequence. */
+    /** The ranges of sequences that readers must skip: the last sequence of each, by its first. */
     private final NavigableMap<Long, Long> dropped = new TreeMap<>();
     private final StateLimit limit = new MessagingLimit(null, () -> 0, () -> null);
 
@@ -78,7 +78,7 @@ final class TargetMachine implements ReplicatedStateMachine
         dropped.put(counts(sequence - 1) ? sequence : dropped.lastKey(), sequence);
     }
 
-    /** Whether readers take the command with this sequence. */
+    /** Returns false if readers must skip the command with this sequence. */
     boolean counts(final long sequence)
     {
         final Map.Entry<Long, Long> run = dropped.floorEntry(sequence);

@@ -19,8 +19,9 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 
 /**
- * Unwraps the commands of atomic appends for one subscription, and leaves out those that the {@link TargetMachine} has
- * dropped. It asks the machine until it has met a command that counts. From there on it follows the numbers itself.
+ * Unwraps the commands of atomic appends for one subscription, and skips duplicates and commands that are out of order.
+ * It queries the {@link TargetMachine} about each command until one is valid. From then on, the commands' numbers show
+ * which to skip.
  */
 final class TargetReader implements CommandHandler
 {

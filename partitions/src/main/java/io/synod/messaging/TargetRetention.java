@@ -7,8 +7,8 @@ import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
- * Gives the target of an atomic appender the retention of a log without a state machine. A target has one, so it would
- * be truncated after snapshots. Without a minimum size or age, it therefore stores a size that no log reaches.
+ * Keeps a target of an atomic appender from being truncated after snapshots, as other logs with a state machine
+ * are. If its options have no minimum size or age, they are stored with a minimum size that no log reaches.
  *
  * @hidden
  */

@@ -16,12 +16,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The threads, time and chance of a client.
+ * The threads, the clock and the random numbers of a client.
  *
  * @param workers       continues after a delay. That may run a user's callback, which must not hold up the timer.
  * @param callbacks     completes the futures of transactions. A log's callback thread is replaced only after it has
  *                      blocked for 100 to 200 ms, so callbacks that block there would delay all responses behind them.
- * @param epochOffsetNs added to the clock, it is a first estimate of replicated time.
+ * @param epochOffsetNs is added to the clock for a first estimate of replicated time.
  */
 record ClientEnvironment(
     ScheduledExecutorService timer,
@@ -71,7 +71,7 @@ record ClientEnvironment(
         return timer.schedule(() -> workers.execute(task), delayNs, TimeUnit.NANOSECONDS);
     }
 
-    /** Waits about twice as long for each earlier try, from 1 to 64 ms. */
+    /** Exponential backoff: the delay about doubles with each try, from 1 to 64 ms. */
     CompletableFuture<Void> backOff(final int tries)
     {
         final int mostUs = 1_000 << Math.min(tries, 6);

@@ -21,7 +21,10 @@ final class Commit
     final PartitionLink coordinator;
     private final StoreClient client;
     private final Stamp id;
-    /** Once true, the command may still arrive, so the coordinator must keep its record. */
+    /**
+     * True once the client has had to ask for the outcome. The commit command may then still arrive, so the coordinator
+     * must keep its record of the outcome.
+     */
     private volatile boolean wasInDoubt;
 
     Commit(final StoreClient client, final PartitionLink coordinator, final Stamp id)
@@ -82,7 +85,10 @@ final class Commit
                 CompletableFuture.completedFuture(ruling));
     }
 
-    /** The result is {@link Verdict#PENDING} only if it was abandoned. */
+    /**
+     * Asks for the outcome until it is decided, and aborts a transaction that has not reached the coordinator. The
+     * result is {@link Verdict#PENDING} only if the caller has stopped waiting.
+     */
     CompletableFuture<Ruling> resolve(final BooleanSupplier isAbandoned)
     {
         wasInDoubt = true;
@@ -95,7 +101,10 @@ final class Commit
                 CompletableFuture.completedFuture(ruling) : client.environment.backOff(tries).thenApply(due -> null)));
     }
 
-    /** A log that has replaced the coordinator has no record either, which must not be taken for an abort. */
+    /**
+     * Like {@link #resolve}, for the application. If the coordinator's log was dropped and created again, it has no
+     * record of the transaction. The outcome is then unknown, and not an abort.
+     */
     CompletableFuture<TransactionOutcome> outcome(final BooleanSupplier isAbandoned)
     {
         return resolve(isAbandoned).thenCompose(ruling -> switch (ruling.verdict())
@@ -110,7 +119,7 @@ final class Commit
         });
     }
 
-    /** Nobody will ask for this outcome again. */
+    /** Called when the client knows the outcome, so that the coordinator can delete its record. */
     void onSeen()
     {
         if (!wasInDoubt)

@@ -14,8 +14,8 @@ import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Recognizes partitions that were dropped or replaced. Partition 0 is created before the others, and every other
- * partition is named by the one that precedes it.
+ * Detects partitions that were dropped or replaced. Partition 0 must be the store's oldest log. Each other partition
+ * must start where its predecessor in key order ends, and that predecessor records its number.
  */
 final class GapCheck
 {
@@ -65,7 +65,10 @@ final class GapCheck
                 target -> !target.isUnused(), again -> again.isMoving() && again.splitTarget() == found.splitTarget());
     }
 
-    /** It asks the first partition again before it fails, because a restore may have undone the split meanwhile. */
+    /**
+     * Checks the partition that {@code link} refers to. If that check fails, it asks {@code link} again before it
+     * reports a gap, because a restore may have undone the split meanwhile.
+     */
     private CompletableFuture<Void> check(
         final PartitionLink link,
         final int named,

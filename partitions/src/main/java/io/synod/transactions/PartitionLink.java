@@ -22,7 +22,10 @@ import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.Verdict;
 
-/** A client's requests to one partition, its estimate of the partition's time, and the outcomes that it has seen. */
+/**
+ * Sends a client's requests to one partition. It also estimates the partition's replicated time, and collects the ids
+ * of the transactions whose outcomes the partition may delete.
+ */
 final class PartitionLink
 {
     private static final int MAX_SEEN_AT_ONCE = 256;
@@ -59,13 +62,15 @@ final class PartitionLink
         return environment.clock().nanoTime() + offsetNs;
     }
 
-    /** While this number stays the same, the link reaches the same log. */
+    /** Counts how often the log was dropped or restored. While the count is unchanged, requests go to the same log. */
     int lostLogs()
     {
         return lostLogs.get();
     }
 
-    /** Lets the partition forget an outcome, with the next commit. */
+    /**
+     * Notes that the client knows an outcome. The next commit passes the id on, and the partition deletes its record.
+     */
     void onSeen(final Stamp id)
     {
         seen.add(id);
@@ -87,8 +92,9 @@ final class PartitionLink
     }
 
     /**
-     * Does not send a command that is outdated once the log is open. Only commands tell the time: a query sees that of
-     * the last entry, which is old in an idle log.
+     * Submits a command, unless {@code isOutdated} is true once the log is open. The reply updates the estimate of the
+     * partition's time. Replies to queries do not, because they have the time of the last log entry, which is old in an
+     * idle log.
      */
     CompletableFuture<Response> submit(
         final FieldWriter command, final BooleanSupplier isAbandoned, final BooleanSupplier isOutdated)
@@ -125,7 +131,7 @@ final class PartitionLink
         });
     }
 
-    /** Tries again as long as the request was certainly not sent, for a reason that may pass. */
+    /** Retries after a transient failure, but only if the request was certainly not sent. */
     private CompletableFuture<byte[]> send(
         final Function<OrderedLog, CompletableFuture<byte[]>> request, final BooleanSupplier isAbandoned,
         final int tries)
@@ -150,7 +156,10 @@ final class PartitionLink
             });
     }
 
-    /** It asks the catalog second, so a log that passes the check is the one that was opened, or has replaced it. */
+    /**
+     * Opens the log, and then checks in the catalog that it is a partition. In this order, the check covers the log
+     * that was opened or a newer one, and never an older one.
+     */
     private CompletableFuture<OrderedLog> open()
     {
         return CompletableFuture.completedFuture(name).thenCompose(client.logs::logAsync)
@@ -194,7 +203,10 @@ final class PartitionLink
         return SynodException.failureOf(thrown).filter(failure -> failure.reason() == reason).isPresent();
     }
 
-    /** Returns whether a log is gone whose keys another partition may have, because a restore has undone a split. */
+    /**
+     * Returns whether the failure is a missing log that does not leave a gap. A restore may have undone the split that
+     * created it, and another partition then has its keys.
+     */
     static boolean isStale(final Throwable thrown)
     {
         return hasReason(thrown, Reason.NO_SUCH_LOG) && !isGap(thrown);

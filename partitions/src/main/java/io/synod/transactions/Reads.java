@@ -19,7 +19,9 @@ import io.synod.store.Store;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Span;
 
-/** What an attempt and a snapshot read have in common: reading spans page by page, until the first failure. */
+/**
+ * The reads of an attempt or a snapshot. It fetches spans page by page, and rejects all calls after the first failure.
+ */
 abstract class Reads implements AsyncTransactionReads
 {
     /** The keys of one reply, and the part of the wanted span that they cover. */

@@ -22,9 +22,9 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * One try at opening a snapshot read. It asks all partitions for their progress, in rounds, and sends no command. The
- * first round fixes what the snapshot must include, and the second finds the transactions that may be half done there.
- * Further rounds wait for their outcomes.
+ * One try at opening a snapshot read. It queries the progress of all partitions in rounds, and sends no command. The
+ * first round fixes what the snapshot must include. The second finds the candidates: transactions that may have been
+ * applied in only some of their partitions in the first round. Further rounds wait for their outcomes.
  */
 final class SnapshotOpening
 {
@@ -34,7 +34,7 @@ final class SnapshotOpening
 
     private final StoreClient client;
     private final BooleanSupplier isAbandoned;
-    /** Of the partitions that own keys, in the order of their keys. */
+    /** The first round's reports of the partitions that own keys, in key order. */
     private final Map<Integer, Progress> first = new LinkedHashMap<>();
     private final Map<Integer, Integer> lostLogs = new HashMap<>();
     private Set<Stamp> candidates;
@@ -46,7 +46,7 @@ final class SnapshotOpening
         this.isAbandoned = isAbandoned;
     }
 
-    /** Starts again after a split, a restore or a failure that may pass, until it succeeds or is abandoned. */
+    /** Retries after a split, a restore or a transient failure. The result is empty if the read is abandoned. */
     static CompletableFuture<Optional<Snapshot>> open(final StoreClient client, final BooleanSupplier isAbandoned)
     {
         return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)
@@ -89,7 +89,10 @@ final class SnapshotOpening
         return client.link(partition).queryUpgraded(Wire.begin(Wire.PROGRESS).putLong(since), isAbandoned);
     }
 
-    /** Follows the partitions from the first key. Returns the one whose successor is not known or does not fit. */
+    /**
+     * Follows the chain of partitions from the first key. Returns the partition whose successor is unknown or does not
+     * start at its limit, or {@link Wire#NOBODY} if the chain covers all keys.
+     */
     private int follow(final Map<Integer, Progress> reports)
     {
         int partition = 0;
@@ -125,7 +128,10 @@ final class SnapshotOpening
         });
     }
 
-    /** Traces do not show what depends on keys that a split has moved, and a restore reuses sequences. */
+    /**
+     * Returns whether a partition still has its traces, and was neither split nor restored since the first round.
+     * Traces do not show dependencies through keys that a split has moved, and a restore reuses sequences.
+     */
     private boolean continues(final int partition, final Map<Integer, Progress> reports)
     {
         final Progress now = reports.get(partition);

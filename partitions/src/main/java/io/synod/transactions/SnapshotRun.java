@@ -20,7 +20,7 @@ final class SnapshotRun<T> implements Run<T>
     private final StoreClient client;
     private final long timeoutNs;
     private final long startNs;
-    /** Completes the result, and so runs what the caller has attached to it. */
+    /** Completes the result, and therefore runs the caller's callbacks. */
     private final Executor callbacks;
     private final Function<AsyncTransactionReads, CompletionStage<T>> function;
     private volatile Snapshot snapshot;

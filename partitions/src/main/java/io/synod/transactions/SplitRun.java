@@ -18,7 +18,10 @@ final class SplitRun
     private final StoreClient client;
     private final byte[] key;
     private int target = Wire.NOBODY;
-    /** A partition accepts only one offer, so a target that may have had one is not used again. */
+    /**
+     * Whether the owner may have offered keys to the target. A partition accepts only one offer, so a retry then needs
+     * a new target.
+     */
     private boolean wasOffered;
 
     SplitRun(final StoreClient client, final byte[] key)
@@ -39,7 +42,7 @@ final class SplitRun
         return result;
     }
 
-    /** An offer to an earlier log of the same name may have given it keys after all. */
+    /** Drops the target unless it has keys, which an offer meant for an earlier log of the same name can cause. */
     private CompletableFuture<Void> dropUnusedTarget()
     {
         return client.describe(client.link(target), result::isDone).thenCompose(found ->
@@ -78,8 +81,8 @@ final class SplitRun
     }
 
     /**
-     * It skips the number of a partition that is missing, and waits for the new log's first response, so that the
-     * source's courier finds a leader there.
+     * Creates the next partition's log. It does not reuse the number of a missing partition. It waits for the new log's
+     * first response, so that the log has a leader when the source sends its offer.
      */
     private CompletableFuture<?> createTarget()
     {

@@ -27,8 +27,8 @@ import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * What all transactions of one client share: the links to the partitions, and where each partition starts. The map is
- * only a hint: a partition rejects keys beyond its limit, and names its successor.
+ * The state that all transactions of one client share: the links to the partitions, and a cache of each partition's
+ * first key. The cache may be stale. A partition rejects keys beyond its limit, and reports which partition follows it.
  */
 final class StoreClient
 {
@@ -45,9 +45,12 @@ final class StoreClient
     private final Map<Integer, PartitionLink> links = new ConcurrentHashMap<>();
     private final Map<Long, Run<?>> running = new ConcurrentHashMap<>();
     private final AtomicBoolean isSweeping = new AtomicBoolean();
-    /** The value of {@link #lostLogs} at which all members were upgraded. A restore may lead to other members. */
+    /**
+     * The value of {@link #lostLogs} when the catalog last confirmed that all members are upgraded. The check is
+     * repeated after a restore, because the restored cluster may run another release.
+     */
     private volatile long upgradedAt = -1;
-    /** Replaced, never changed. */
+    /** The partitions by their first key. Copied on write. */
     private volatile NavigableMap<byte[], PartitionLink> starts = new TreeMap<>(Arrays::compareUnsigned);
 
     StoreClient(final NamedLogs logs, final String name, final ClientEnvironment environment)
@@ -108,7 +111,10 @@ final class StoreClient
         }
     }
 
-    /** A restore from a backup can undo a split. The start is null if the partition has no keys now. */
+    /**
+     * Removes a partition from the cache unless it begins at {@code start}, which is null if it has no keys. This is
+     * needed after a restore has undone a split.
+     */
     synchronized void forget(final PartitionLink link, final byte[] start)
     {
         if (link.number != 0 && (start == null || !link.equals(starts.get(start))))
@@ -119,7 +125,10 @@ final class StoreClient
         }
     }
 
-    /** One partition has served the whole span, so a split that this client knows inside it was undone by a restore. */
+    /**
+     * Called when one partition has served a whole span. Any cached partition that starts inside the span is stale,
+     * because a restore has undone its split.
+     */
     void onServed(final Span span)
     {
         if (!isInOnePartition(span))
@@ -133,13 +142,13 @@ final class StoreClient
         }
     }
 
-    /** Called before a link lets go of a log that a drop or a restore has ended. */
+    /** Called before a link discards the handle of a log that was dropped or restored. */
     void onLogLost()
     {
         lostLogs.incrementAndGet();
     }
 
-    /** While this number stays the same, each link reaches the same log. */
+    /** Counts the handles that links have discarded. While the count is unchanged, each link uses the same log. */
     long lostLogs()
     {
         return lostLogs.get();
@@ -168,7 +177,7 @@ final class StoreClient
         });
     }
 
-    /** For {@link #repeat}: turns a failure that may pass into a delay, and a result of null. */
+    /** For {@link #repeat}: after a transient failure, it waits and returns null, so that the request is repeated. */
     <T> CompletableFuture<T> patiently(
         final CompletableFuture<T> request, final int tries, final BooleanSupplier isAbandoned)
     {
@@ -194,7 +203,7 @@ final class StoreClient
         });
     }
 
-    /** A partition has rejected keys: it has given them away, or has not received them yet. */
+    /** Updates the cache after a partition has rejected keys, which a split has taken away or not yet handed over. */
     CompletableFuture<Void> onMoved(final PartitionLink link, final int tries, final BooleanSupplier isAbandoned)
     {
         return describe(link, isAbandoned).thenCompose(found ->
@@ -206,7 +215,10 @@ final class StoreClient
         return new Stamp(coordinator.timeNs(), clientId, numbers.incrementAndGet());
     }
 
-    /** The partitions' clocks may differ, so a ticket also follows all that this client has seen in a queue. */
+    /**
+     * Returns a ticket that is later than all tickets that this client has seen, as with a Lamport clock. The time
+     * alone would not ensure that, because the partitions' clocks differ.
+     */
     Stamp newTicket(final PartitionLink link)
     {
         return new Stamp(Math.max(link.timeNs(), lastTicketNs.get() + 1), clientId, numbers.incrementAndGet());

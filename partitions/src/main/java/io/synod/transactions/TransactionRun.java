@@ -24,8 +24,8 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Takes a transaction through its attempts. Each step is started by the one before, on whichever thread that ended.
- * Only {@link #stop} comes from outside, so the lock guards just the question whether a commit is in doubt.
+ * Runs a transaction's attempts until one commits or the transaction fails. Each stage starts the next, on the thread
+ * that completed it. Only {@link #stop} runs concurrently, so the lock guards only whether a commit is in doubt.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class TransactionRun<T> implements Run<T>
@@ -42,7 +42,7 @@ final class TransactionRun<T> implements Run<T>
     private final StoreClient client;
     private final long timeoutNs;
     private final long startNs;
-    /** Completes the result, and so runs what the caller has attached to it. */
+    /** Completes the result, and therefore runs the caller's callbacks. */
     private final Executor callbacks;
     private final boolean isNested = Attempt.isInFunction();
     private final Function<Attempt, CompletionStage<T>> function;

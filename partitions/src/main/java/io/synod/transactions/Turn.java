@@ -15,14 +15,15 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * A transaction's place in the queue for contended keys. After a conflict it claims all keys that it has touched, and
- * waits for earlier claims and for locks to go. Its ticket never changes, so it ends up first.
+ * A transaction's place in the queue for contended keys. After a conflict, the transaction claims all keys that it has
+ * touched, and waits until they have no locks and no claims with an earlier ticket. It keeps its ticket across
+ * attempts, so it eventually becomes the first in the queue.
  */
 final class Turn
 {
     private static final int MAX_SPAN_BYTES = 8 << 10;
     private static final long STUCK_PAUSE_NS = 200_000_000L;
-    /** Claims last for a second, and a round may add 300 ms to this. */
+    /** Claims expire after one second, and a waiting query can delay their renewal by 300 ms. */
     private static final long RENEW_AFTER_NS = 450_000_000L;
 
     final Stamp ticket;
@@ -40,7 +41,10 @@ final class Turn
         this.isAbandoned = isAbandoned;
     }
 
-    /** Each round ends after some 300 ms at most if all partitions have leaders. */
+    /**
+     * Claims the keys, and waits until no lock and no earlier claim conflicts with them. Each round of queries takes at
+     * most about 300 ms if all partitions have leaders.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate")
     CompletableFuture<?> await(final Footprint touched)
     {
@@ -58,7 +62,10 @@ final class Turn
             }));
     }
 
-    /** A request that fails costs only fairness: the next attempt reports any lasting failure. */
+    /**
+     * Claims or queries in each partition. Failures are ignored, because claims affect only fairness, and the next
+     * attempt reports a failure that persists.
+     */
     private synchronized List<CompletableFuture<Verdict>> askAll(final boolean isFootprintNew)
     {
         if (isAbandoned.getAsBoolean())
@@ -72,7 +79,10 @@ final class Turn
             .handle((response, thrown) -> thrown == null ? response.verdict() : Verdict.UNKNOWN)).toList();
     }
 
-    /** Renewals are commands, and those of a long queue would slow down the transaction at its head. */
+    /**
+     * Claims are not renewed in every round, because each renewal is a command. A long queue would otherwise slow down
+     * the transaction at its head.
+     */
     boolean isRenewalDue()
     {
         return client.environment.clock().nanoTime() - claimedNs >= RENEW_AFTER_NS;
@@ -101,7 +111,7 @@ final class Turn
         });
     }
 
-    /** Keeps the claims of an attempt that is slow. */
+    /** Renews the claims while the transaction's function runs. */
     @SuppressWarnings("FutureReturnValueIgnored")
     synchronized void renew()
     {
@@ -109,7 +119,10 @@ final class Turn
         claimed.forEach(partition -> sendClaim(client.link(partition)));
     }
 
-    /** Withdraws the claims, except where a commit has removed them and no renewal can have come after it. */
+    /**
+     * Withdraws the claims. A commit has already removed the claims in its partitions, unless a renewal has arrived
+     * after it.
+     */
     @SuppressWarnings("FutureReturnValueIgnored")
     synchronized void release(final List<TxnPart> committed)
     {

@@ -143,7 +143,9 @@ final class WriteBuffer
         length = 0;
     }
 
-    /** Returns what the attempt has made of a key; null if that depends on the stored value. */
+    /**
+     * Returns the key's value after the attempt's writes and range deletes; null if that depends on the stored value.
+     */
     KeyWrite known(final byte[] key)
     {
         final KeyWrite write = writes.get(key);
@@ -175,7 +177,7 @@ final class WriteBuffer
         return spans;
     }
 
-    /** Each delete of a single key may hide one stored key. */
+    /** Counts the deletes of single keys in a span. Each may hide a stored key, so a read must fetch that many more. */
     long deletesIn(final Span span)
     {
         return writes.isEmpty() ? 0 :

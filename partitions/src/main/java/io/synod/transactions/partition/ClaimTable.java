@@ -11,8 +11,9 @@ import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 
 /**
- * The keys that transactions have claimed after a conflict. A claim keeps out the transactions with a later ticket, so
- * the earliest one always gets through. Claims serve only progress, never safety, so they can simply expire.
+ * The keys that transactions have claimed after a conflict. A claim blocks conflicting transactions with a later
+ * ticket, so the earliest transaction can always commit. Claims prevent starvation, and safety does not depend on them,
+ * so they can simply expire.
  */
 final class ClaimTable
 {

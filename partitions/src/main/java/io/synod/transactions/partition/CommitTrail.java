@@ -15,7 +15,7 @@ import io.synod.transactions.protocol.Progress;
  */
 final class CommitTrail
 {
-    /** As a reply counts them. A replica holds about twice as much heap. */
+    /** The limit of the traces' encoded length. They take about twice as much heap. */
     private static final int MAX_LENGTH = 512 << 10;
     /** Leaves room in a reply for the other fields. */
     private static final int MAX_REPLY_LENGTH = 1_000_000;

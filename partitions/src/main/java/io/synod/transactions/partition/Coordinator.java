@@ -109,7 +109,10 @@ final class Coordinator
         }
     }
 
-    /** Only a coordinator may give up. A participant that has voted must wait for the decision, however long. */
+    /**
+     * Aborts the transactions whose votes are overdue. Only a coordinator may time out: a participant that has voted
+     * must wait for the decision.
+     */
     void abortOverdue(final long timeNs)
     {
         for (final Prepared txn : List.copyOf(locks.all()))
@@ -130,7 +133,10 @@ final class Coordinator
         participant.finish(txn, isCommitted);
     }
 
-    /** Ends a transaction as a recovery has decided. It sends nothing, because each partition gets its own order. */
+    /**
+     * Commits or aborts a transaction as a recovery has decided. It sends no decision, because each partition receives
+     * its own {@link RecoveryOrder}.
+     */
     void finishRecovered(final Prepared txn, final boolean isCommitted)
     {
         if (txn.coordinator == siblings.self)
@@ -146,7 +152,10 @@ final class Coordinator
         return ruling != null ? ruling : own(locks.get(id) != null ? Verdict.PENDING : Verdict.UNKNOWN);
     }
 
-    /** The transaction may still be on its way, so "aborted" is true only if it is recorded. */
+    /**
+     * Returns a transaction's outcome. An unknown transaction may still arrive, so it is recorded as aborted before
+     * that is reported.
+     */
     Ruling resolve(final Stamp id, final long timeNs)
     {
         if (outcomeOf(id).verdict() == Verdict.UNKNOWN && !OutcomeTable.isExpired(id, timeNs))

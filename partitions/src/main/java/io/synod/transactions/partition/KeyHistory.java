@@ -47,7 +47,7 @@ final class KeyHistory
     private long lastStepNs;
     private boolean isIdle;
     private long idleSinceNs;
-    /** A query knows only the time of the last command, so the next step starts the period. */
+    /** Set by a snapshot read. The next command starts the retention period, because a query has no current time. */
     private boolean wasRead;
     private long wantedUntilNs = Long.MIN_VALUE;
 
@@ -78,7 +78,7 @@ final class KeyHistory
         expire(timeNs, share);
     }
 
-    /** Replicated time stands still in an idle log, so the member's own clock continues it. */
+    /** Replicated time does not advance in an idle log, so the member's clock expires the history instead. */
     void onIdle(final HeapShare share)
     {
         if (!samples.isEmpty())

@@ -11,9 +11,9 @@ import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 
 /**
- * The outcomes that clients may still ask for. One is kept until its client reports that it has seen it, or until
- * {@link #KEEP_NS} after its stamp's time. A transaction is accepted only well within that time, so an id that is
- * recent and has no record here has not committed, and a fence outlives every late arrival.
+ * The outcomes that clients may still ask for. An outcome is kept until its client has seen it, or until
+ * {@link #KEEP_NS} after the time in its id. Commits are accepted only within the much shorter {@link #ACCEPT_NS}.
+ * Therefore a recent id without a record has not committed, and the record of an abort outlasts any late commit.
  */
 final class OutcomeTable
 {

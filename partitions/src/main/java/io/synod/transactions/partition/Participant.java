@@ -12,7 +12,7 @@ import io.synod.transactions.protocol.Wire;
 /** Validates, locks and applies this partition's part of a transaction. It never waits, so it cannot deadlock. */
 final class Participant
 {
-    /** A member that is still full reports it again before this time has passed. */
+    /** How long a report of a full heap is valid. A member that is still full repeats it sooner. */
     private static final long FULL_NS = 3 * PartitionLimit.REPORT_INTERVAL_NS;
 
     private final PartitionKeys keys;
@@ -44,7 +44,10 @@ final class Participant
         fullUntilNs = timeNs + FULL_NS;
     }
 
-    /** Every reason to refuse a part is here, because a prepared transaction must be able to commit. */
+    /**
+     * Returns why a part cannot commit, or OK. All checks are made here, because a prepared transaction must be able to
+     * commit.
+     */
     Verdict judge(final Stamp ticket, final TxnPart part, final long timeNs)
     {
         if (!keys.owns(part))

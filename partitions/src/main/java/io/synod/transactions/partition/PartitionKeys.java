@@ -29,7 +29,7 @@ final class PartitionKeys
     int next = Wire.NOBODY;
     /** No key of the span was deleted after this revision. */
     private long lastDeletion;
-    /** The revision at which the last restore from a backup has continued. */
+    /** The first revision after the last restore from a backup. */
     private long restoredAt;
     private int count;
     private long newest;
@@ -138,14 +138,19 @@ final class PartitionKeys
         keyspace.commit();
     }
 
-    /** Continues above a revision of another partition, so that the revisions of a key that moves keep growing. */
+    /**
+     * Raises the revision above another partition's, so that the revisions of a key keep increasing when it moves here.
+     */
     void skipPast(final long revision)
     {
         keyspace.skipTo(Math.max(revision, keyspace.revision()) + 2);
         lastDeletion = keyspace.revision();
     }
 
-    /** A restore can take any key back to a version that was read, and was overwritten afterwards. */
+    /**
+     * Records the restore, because it can reset a key to a version that a transaction has read before it was
+     * overwritten.
+     */
     void onRestored()
     {
         restoredAt = keyspace.revision();

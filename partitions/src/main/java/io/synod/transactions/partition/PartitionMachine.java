@@ -35,7 +35,7 @@ final class PartitionMachine implements MessagingMachine
     private static final long SWEEP_TIMER = 2;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
-    /** Of locks and claims, each of which a command visits. */
+    /** A command is short only up to this number of locks and claims, because it compares its keys with all of them. */
     private static final int MAX_SHORT_SEARCH = 128;
 
     /** Holds the keys, and serves watches. It never gets a command. */

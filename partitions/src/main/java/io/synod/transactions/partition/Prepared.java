@@ -23,7 +23,7 @@ final class Prepared
     final Footprint footprint;
     /** The other partitions that were asked to prepare; empty unless this one coordinates. */
     final List<Integer> participants = new ArrayList<>();
-    /** Those of them that have not voted yet. */
+    /** The participants that have not voted yet. */
     final Set<Integer> awaited = new LinkedHashSet<>();
     /** For the {@link CommitTrail}; not in snapshots. */
     long preparedAt;

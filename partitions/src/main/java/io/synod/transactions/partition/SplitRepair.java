@@ -15,13 +15,16 @@ import io.synod.recovery.copy.Finding;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Wire;
 
-/** Gives each key of a store one owner. A split is completed if either side has its hand-over, and else cancelled. */
+/**
+ * Gives each key of a store one owner after a recovery. A split is completed if its source has sent the hand-over or
+ * its target has received it, and is cancelled otherwise.
+ */
 final class SplitRepair
 {
     private final String prefix;
     private final Map<Integer, PartitionCopy> store;
     private final Consumer<Finding> report;
-    /** By their first key, which never changes. */
+    /** The partitions that own keys, by their first key, which never changes. */
     private final NavigableMap<byte[], PartitionCopy> owners = new TreeMap<>(Arrays::compareUnsigned);
 
     SplitRepair(final String name, final Map<Integer, PartitionCopy> store, final Consumer<Finding> report)

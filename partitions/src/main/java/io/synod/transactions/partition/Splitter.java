@@ -15,7 +15,7 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Moves the upper keys of a partition to a new one, and plays the new partition's side too.
+ * Moves the upper keys of a partition to a new one, or receives them as the new partition.
  * <pre>
  *   OFFERED   the target has been asked; nothing is locked yet
  *   DRAINING  new transactions on the keys are refused, and the prepared ones finish
@@ -206,7 +206,10 @@ final class Splitter
         }
     }
 
-    /** Deletes some of the keys that were handed over. It drops the history, or watches would report deletions. */
+    /**
+     * Deletes the next batch of the keys that were handed over. It also drops the history, so that watches do not
+     * report these keys as deleted.
+     */
     void sweep()
     {
         final List<KeyWrite> deletes = new ArrayList<>();

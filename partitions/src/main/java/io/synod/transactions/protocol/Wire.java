@@ -15,19 +15,21 @@ public final class Wire
     public static final String MACHINE_KIND = "store-partition";
     public static final int NOBODY = -1;
     public static final int MAX_PARTITIONS = 4096;
-    /** Of the keys and values that a transaction writes, and the bounds of the spans that it reads. */
+    /**
+     * The most bytes of the keys and values that a transaction writes, and of the bounds of the spans that it reads.
+     */
     public static final int MAX_TXN_LENGTH = 256 << 10;
-    /** Of a command that is a transaction: the above, the headers of its parts, and the outcomes to forget. */
+    /** The longest {@link #COMMIT}: a transaction, the headers of its parts, and the ids of the outcomes to delete. */
     public static final int MAX_COMMIT_LENGTH = MAX_TXN_LENGTH + (64 << 10);
     public static final int MAX_CLAIM_LENGTH = 32 << 10;
-    /** Of the keys that a transaction's range deletes remove from one partition, all in one command. */
+    /** The most keys that a transaction's range deletes may remove from one partition. One command removes them all. */
     public static final int MAX_KEYS_CLEARED = 100_000;
     /** Stands in place of a list's length before fields that release 0.1.0 cannot read. */
     public static final int EXTENDED = -1;
 
     /** Command: id, ticket, ids whose outcomes the client has seen, parts. The first part is the coordinator's. */
     public static final int COMMIT = 0x60;
-    /** Command: id. Returns the outcome, and fences a transaction that has not arrived. */
+    /** Command: id. Returns the outcome, and records an abort for a transaction that has not arrived. */
     public static final int RESOLVE = 0x61;
     /** Command: ticket, footprint. Returns the time of the last ticket in the queue. */
     public static final int CLAIM = 0x62;
@@ -45,7 +47,7 @@ public final class Wire
     public static final int CHECK = 0x71;
     /** Query: id. Waits for the decision. */
     public static final int OUTCOME = 0x72;
-    /** Query: ticket. Waits until nothing is in the way of the claim. */
+    /** Query: ticket. Waits until no lock and no earlier claim conflicts with the ticket's claim. */
     public static final int TURN = 0x73;
     /** Query. Returns a {@link Description}. */
     public static final int DESCRIBE = 0x74;
