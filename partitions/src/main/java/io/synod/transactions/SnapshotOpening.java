@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.synod.failure.Reason;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
@@ -50,7 +51,8 @@ final class SnapshotOpening
     static CompletableFuture<Optional<Snapshot>> open(final StoreClient client, final BooleanSupplier isAbandoned)
     {
         return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)
-            .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) || PartitionLink.isStale(thrown) ?
+            .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) || PartitionLink.isStale(thrown) ||
+                PartitionLink.hasReason(thrown, Reason.CLUSTER_REPLACED) ?
                 CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(thrown))
             .thenCompose(opened -> opened.isPresent() || isAbandoned.getAsBoolean() ?
                 CompletableFuture.completedFuture(opened) : client.environment.backOff(tries).thenApply(due -> null)));

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -14,6 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Consistency;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
@@ -27,6 +32,7 @@ import io.synod.transactions.protocol.Wire;
 
 import static io.synod.transactions.ScriptedStore.expectAbort;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a snapshot read survives, and how it fails. */
@@ -117,6 +123,40 @@ class SnapshotReadTest
             readAfter(script, same -> script.host().logs().drop(LOGS.get(1))))
             .thenCompose(done -> expectAbort(Reason.NO_SUCH_LOG, "incomplete, because log " + LOGS.get(1),
                 script.store().readSnapshotAsync(reads -> reads.get("a")))));
+    }
+
+    @Test
+    void aRestoreDuringAQueryFailsItOnlyOnceItHasBegun()
+    {
+        ScriptedStore.run(1, script ->
+        {
+            final AtomicBoolean isRestoring = new AtomicBoolean();
+            return ScriptedStore.open(script.host(), failingOnce(script.host().logs(), isRestoring))
+                .thenCompose(store ->
+                {
+                    isRestoring.set(true);
+                    return store.readSnapshotAsync(reads -> reads.get("a")).thenCompose(found ->
+                        expectAbort(Reason.CLUSTER_REPLACED, "read again", store.readSnapshotAsync(reads ->
+                        {
+                            assertFalse(isRestoring.getAndSet(true));
+                            return reads.get("a");
+                        })));
+                });
+        });
+    }
+
+    /** Whenever the flag is set, fails the next query as a client does that has sent it before a restore. */
+    private static NamedLogs failingOnce(final NamedLogs logs, final AtomicBoolean isDue)
+    {
+        final ClassLoader loader = SnapshotReadTest.class.getClassLoader();
+        final Function<OrderedLog, Object> failing = log -> Proxy.newProxyInstance(loader,
+            new Class<?>[]{OrderedLog.class}, (proxy, method, args) ->
+                "queryAsync".equals(method.getName()) && isDue.getAndSet(false) ? CompletableFuture.failedFuture(
+                    SynodException.unsafeToRetry(Reason.CLUSTER_REPLACED, "restored", null)) :
+                method.invoke(log, args));
+        return (NamedLogs)Proxy.newProxyInstance(loader, new Class<?>[]{NamedLogs.class}, (proxy, method, args) ->
+            "logAsync".equals(method.getName()) ? logs.logAsync((String)args[0]).thenApply(failing) :
+            method.invoke(logs, args));
     }
 
     @Test
