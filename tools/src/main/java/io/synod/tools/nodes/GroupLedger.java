@@ -36,7 +36,7 @@ final class GroupLedger
 
     private static final class Partition
     {
-        /** The values of the records that a handler has finished, by sequence. */
+        /** The values of the records that a handler has finished or that are dead letters, by sequence. */
         private final NavigableMap<Long, String> processed = new TreeMap<>();
         private final Map<Long, String> acknowledged = new TreeMap<>();
         /** The highest offset that skips no record. */
@@ -65,7 +65,7 @@ final class GroupLedger
             return;
         }
         partition.newest = new Turn(assignment.fencingToken());
-        partition.newest.next = previous.hasEndedInOrder ? partition.processed.size() + 1 : 0;
+        partition.newest.next = previous.hasEndedInOrder ? previous.next : 0;
     }
 
     /** The consumer gives up a partition while nothing fails. */
@@ -99,16 +99,34 @@ final class GroupLedger
         partition.safeOffset = Math.max(partition.safeOffset, record.sequence() + (isFinished ? 1 : 0));
         if (isFinished)
         {
-            final String before = partition.processed.put(record.sequence(), record.value());
-            check(before == null ? number == partition.processed.size() : before.equals(record.value()), "G1",
-                "two different records have one number", what);
+            onProcessed(record, number, what);
         }
+    }
+
+    /** The dead letter of a record that has failed is acknowledged. Its assignment may have ended meanwhile. */
+    void onDeadLetter(final Assignment assignment, final TopicRecord<String> record, final long number)
+    {
+        final Partition partition = partitions.get(record.partition());
+        if (!isFenced(assignment))
+        {
+            partition.newest.next = number + 1;
+        }
+        partition.safeOffset = Math.max(partition.safeOffset, record.sequence() + 1);
+        onProcessed(record, number, "dead letter " + number + " of " + assignment);
+    }
+
+    private void onProcessed(final TopicRecord<String> record, final long number, final String what)
+    {
+        final Partition partition = partitions.get(record.partition());
+        final String before = partition.processed.put(record.sequence(), record.value());
+        check(before == null ? number == partition.processed.size() : before.equals(record.value()), "G1",
+            "two different records have one number", what);
     }
 
     void onStoredOffset(final int partition, final long offset)
     {
-        check(offset <= partitions.get(partition).safeOffset, "G2", "a committed offset skips a record that no " +
-            "handler has finished", "offset " + offset + " of partition " + partition);
+        check(offset <= partitions.get(partition).safeOffset, "G2", "a committed offset skips a record that is " +
+            "neither finished nor a dead letter", "offset " + offset + " of partition " + partition);
     }
 
     /** Whether the group has finished this many records of a partition. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 import io.synod.Codec;
@@ -25,6 +26,7 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.topics.Producer;
 import io.synod.topics.Topic;
+import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
@@ -41,6 +43,7 @@ final class TopicWorkload
 {
     private static final String APPENDER = "appender";
     private static final String OFFSET = "steps";
+    private static final String DEAD_LETTERS = "dead-letters";
     private static final int CALM_HANDOVERS = 2;
     private static final int MOST_ADDED = 2;
     private static final GroupKeys KEYS = new GroupKeys(CheckedConsumer.GROUP);
@@ -125,7 +128,8 @@ final class TopicWorkload
         final CompletableFuture<LogOptions> options = isAtomic ?
             appender(host).thenApply(appender -> appender.targetOptions(LogOptions.defaults())) :
             CompletableFuture.completedFuture(LogOptions.defaults());
-        return options.thenCompose(ofTopic -> Topics.on(host.logs()).create(name, partitions, ofTopic))
+        return Topics.on(host.logs()).create(DEAD_LETTERS, 1).thenCompose(created -> options)
+            .thenCompose(ofTopic -> Topics.on(host.logs()).create(name, partitions, ofTopic))
             .thenCompose(topic -> !isAtomic && host.random().nextInt(3) == 0 ?
                 grow(host, partitions + 1).thenApply(grown -> topic) : CompletableFuture.completedFuture(topic))
             .thenCompose(topic -> Loops.untilDone(() -> storeOf(host, topic).commit(Txn.of(IntStream
@@ -174,13 +178,16 @@ final class TopicWorkload
         final LogsHost host, final Topic topic, final boolean isCalm, final int mostMs)
     {
         final BooleanSupplier hasTime = Loops.forUpTo(host, mostMs);
-        return consumer(host, topic, isCalm).runWhile(() -> hasTime.getAsBoolean() && (isCalm || host.isFaultPeriod()));
+        return consumeWhile(host, topic, isCalm, () -> hasTime.getAsBoolean() && (isCalm || host.isFaultPeriod()));
     }
 
-    private CheckedConsumer consumer(final LogsHost host, final Topic topic, final boolean isCalm)
+    private CompletableFuture<Void> consumeWhile(
+        final LogsHost host, final Topic topic, final boolean isCalm, final BooleanSupplier continues)
     {
-        return new CheckedConsumer(host, topic, ledger(host),
-            record -> isAtomic ? Long.parseLong(record.value()) : record.sequence(), isCalm);
+        final ToLongFunction<TopicRecord<String>> numbers =
+            record -> isAtomic ? Long.parseLong(record.value()) : record.sequence();
+        return Loops.untilDone(() -> Topics.on(host.logs()).open(DEAD_LETTERS)).thenCompose(deadLetters ->
+            new CheckedConsumer(host, topic, deadLetters, ledger(host), numbers, isCalm).runWhile(continues));
     }
 
     private CompletableFuture<Void> audit(final LogsHost host, final Topic topic, final BooleanSupplier continues)
@@ -203,7 +210,7 @@ final class TopicWorkload
             .thenCompose(grown -> countRecords(host, grown));
         final BooleanSupplier isBehind = () -> !counts.isDone() ||
             IntStream.range(0, finalPartitions).anyMatch(each -> !ledger.hasProcessed(each, counts.join().get(each)));
-        return consumer(host, topic, true).runWhile(isBehind).thenCompose(closed -> visits)
+        return consumeWhile(host, topic, true, isBehind).thenCompose(closed -> visits)
             .thenRun(ledger::checkAcknowledged);
     }
 

@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 class GroupMutantTest
 {
+    private static final String ATTEMPTS = "Attempts.java";
     private static final String GROWTH = "topics/TopicGrowth.java";
     private static final String MEMBER = "topics/GroupMember.java";
     private static final String OFFSETS = "topics/Offsets.java";
@@ -26,6 +27,22 @@ class GroupMutantTest
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A record counts as processed before its handler has returned", "G1", READER,
             "assignment.advanceTo(first.sequence());", "assignment.advancePast(first.sequence(), first.timeNs());"),
+        Mutant.of("A record is passed before its dead letter is acknowledged", "G5", ATTEMPTS,
+            ".thenCompose(each -> policy", ".thenApply(each -> policy"),
+        Mutant.of("The offset passes a record while its dead letter is in flight", "G2", READER,
+            "final Future<?> unused = attempts.sending()",
+            "assignment.advanceTo(feed.commands().peek().sequence() + 1); final Future<?> unused = attempts.sending()"),
+        Mutant.of("A rejected dead letter counts as sent", "G1", ATTEMPTS,
+            "if (rejection != null)", "if (rejection != null && attempts < 0)"),
+        Mutant.of("A handover does not wait for a dead letter", "G4", MEMBER,
+            "excess.removeIf(unsettled::contains)", "unsettled.size() < 0"),
+        Mutant.of("A failed batch is passed", "G1", READER, "reports.onRetry();", "pass(batch.size());"),
+        Mutant.of("A pause takes effect only at the next poll", "G6", READER,
+            "delivered < limit && mayDeliver()", "delivered < limit"),
+        Mutant.of("A stopped partition continues without being resumed", "G6", READER,
+            "assignment.takeResume() || hasThrown", "assignment.takeResume() || !hasThrown"),
+        Mutant.of("A resume does not restart a stopped partition", "progress", READER,
+            "assignment.takeResume() || hasThrown", "hasThrown"),
         Mutant.of("A commit is not fenced", "G3", OFFSETS,
             "Txn.when(each.fence()).then(", "Txn.of("),
         Mutant.of("Any owner passes the fence", "G3", "topics/Assignment.java",
