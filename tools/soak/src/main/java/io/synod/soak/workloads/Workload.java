@@ -14,7 +14,8 @@ public interface Workload
     static List<Workload> all()
     {
         return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),
-            new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes(), new Imports());
+            new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes(), new Imports(),
+            new DeadLetters());
     }
 
     /** The least rights that the manual says its clients need. */

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.util.List;
+import java.util.Map;
+
+import io.synod.Codec;
+import io.synod.node.SynodClient;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.TopicListener;
+
+/** A group that fails at some orders. Each order must be handled, or be read from the dead-letter topic. */
+final class DeadLetters implements Workload
+{
+    static final String GROUP = "inspection";
+
+    private static final String TOPIC = "rejects";
+    private static final Grant GRANT = new Grant("inspector", "--may append,read --logs " + TOPIC + "/",
+        "--grant produce=" + TOPIC + " --grant consume=" + TOPIC);
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(Orders.CONSUMER, GRANT);
+    }
+
+    @Override
+    public List<String> creationCommands()
+    {
+        return List.of("topic create " + TOPIC + " --partitions 1");
+    }
+
+    @Override
+    public void start(final Application application)
+    {
+        if (Application.isReleased())
+        {
+            return;
+        }
+        application.consume(GROUP, Orders.TOPIC, () ->
+        {
+            // A confined failure has only a text. Without confinement, the same failure reaches the operator.
+            for (final boolean isConfined : List.of(true, false))
+            {
+                new Inspector(Orders.open(application.client(GRANT), TOPIC), isConfined)
+                    .consume(Orders.open(application.client(Orders.CONSUMER), Orders.TOPIC));
+            }
+        });
+        application.run(TOPIC, () ->
+        {
+            try (TopicListener listener = Orders.open(application.client(GRANT), TOPIC).listen(
+                ConsumerOptions.noGroup(), Codec.utf8(), letter -> Event.DELIVERED.report(GROUP, letter.value())))
+            {
+                listener.completion().get();
+            }
+        });
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor)
+    {
+        return Map.of();
+    }
+}

@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.Codec;
+import io.synod.DeadLetter;
+import io.synod.ErrorPolicy;
+import io.synod.ListenerStatus;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicListener;
+import io.synod.topics.TopicRecord;
+
+/**
+ * One listener of {@link DeadLetters}, with two threads. Some orders fail, some dead letters are rejected once, which
+ * stops their partition, and some orders pause theirs. It checks that no order overtakes an unfinished one.
+ */
+final class Inspector
+{
+    private static final int FAILURE_ODDS = 7;
+    private static final int PAUSE_ODDS = 11;
+    private static final String REJECTION = "a deliberate rejection";
+
+    private final Topic deadLetters;
+    private final boolean isConfined;
+
+    // The monitor guards these. The keys are partitions.
+    private final Map<Integer, Long> unfinished = new HashMap<>();
+    private final Map<Integer, Long> finishedThrough = new HashMap<>();
+    /** A thread that has lost its lease may still get one record after another thread has paused the partition. */
+    private final Map<Integer, Thread> pausedBy = new HashMap<>();
+    private final Set<String> rejected = new HashSet<>();
+    private TopicListener listener;
+
+    /** It has no stack trace, which would fill the log and the topic. */
+    private static final class BadOrder extends RuntimeException
+    {
+        private static final long serialVersionUID = 1;
+
+        BadOrder(final String message)
+        {
+            super(message, null, false, false);
+        }
+    }
+
+    Inspector(final Topic deadLetters, final boolean isConfined)
+    {
+        this.deadLetters = deadLetters;
+        this.isConfined = isConfined;
+    }
+
+    /** Throws if the listener stops, and returns if a partition stops for a reason that is not deliberate. */
+    void consume(final Topic orders) throws Exception
+    {
+        final ErrorPolicy policy = ErrorPolicy.deadLetter(this::sendDeadLetter).withRetries(1);
+        try (TopicListener running = start(orders, isConfined ? policy.confinedToPartition() : policy))
+        {
+            while (!running.completion().isDone())
+            {
+                Thread.sleep(500);
+                if (!resumeAll())
+                {
+                    return;
+                }
+            }
+            running.completion().get();
+        }
+    }
+
+    private synchronized TopicListener start(final Topic orders, final ErrorPolicy policy) throws InterruptedException
+    {
+        listener = orders.listen(ConsumerOptions.group(DeadLetters.GROUP).withThreads(2).withErrorPolicy(policy),
+            Codec.utf8(), this::handle);
+        return listener;
+    }
+
+    private synchronized boolean resumeAll()
+    {
+        final Set<Integer> partitions = new HashSet<>(pausedBy.keySet());
+        for (final ListenerStatus.Failure failure : listener.status().failures())
+        {
+            if (failure.isStopped() && isConfined)
+            {
+                if (!failure.cause().contains(REJECTION))
+                {
+                    return false;
+                }
+                partitions.add(failure.partition());
+            }
+        }
+        pausedBy.clear();
+        partitions.forEach(listener::resume);
+        return true;
+    }
+
+    private synchronized void handle(final TopicRecord<String> order)
+    {
+        final int partition = order.partition();
+        if (order.sequence() > unfinished.getOrDefault(partition, Long.MAX_VALUE))
+        {
+            Event.VIOLATION.report("an order overtakes one that is neither handled nor a dead letter", order.value());
+        }
+        if (Thread.currentThread().equals(pausedBy.get(partition)))
+        {
+            Event.VIOLATION.report("a paused partition is delivered", order.value());
+        }
+        if (order.sequence() % FAILURE_ODDS == 0)
+        {
+            if (order.sequence() > finishedThrough.getOrDefault(partition, 0L))
+            {
+                unfinished.put(partition, order.sequence());
+            }
+            throw new BadOrder(order.value());
+        }
+        Event.DELIVERED.report(DeadLetters.GROUP, order.value());
+        if (order.sequence() % PAUSE_ODDS == 0)
+        {
+            pausedBy.put(partition, Thread.currentThread());
+            listener.pause(partition);
+        }
+    }
+
+    private CompletableFuture<?> sendDeadLetter(final DeadLetter letter)
+    {
+        return rejects(letter) ? CompletableFuture.failedFuture(new BadOrder(REJECTION)) : deadLetters
+            .sendDeadLetter(letter).thenRun(() -> onAcknowledged(letter.partition().orElseThrow(), letter.sequence()));
+    }
+
+    private synchronized boolean rejects(final DeadLetter letter)
+    {
+        return isConfined && letter.sequence() % 2 == 0 && rejected.add(letter.cause().getMessage());
+    }
+
+    private synchronized void onAcknowledged(final int partition, final long sequence)
+    {
+        finishedThrough.merge(partition, sequence, Math::max);
+        unfinished.remove(partition, sequence);
+    }
+}
