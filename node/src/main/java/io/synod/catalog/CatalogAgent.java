@@ -40,7 +40,7 @@ public final class CatalogAgent
     private final Recoverer recoverer;
     private final Removals removals = new Removals();
     private final Presence presence = new Presence();
-    /** The logs that need a look before the next sweep. */
+    /** The logs that must be checked before the next sweep. */
     private final Set<Integer> pending = new TreeSet<>();
     private volatile Catalog local = new Catalog();
     /** The request in flight, if any. */
@@ -51,7 +51,7 @@ public final class CatalogAgent
     /** The agent acts only on a catalog of at least this revision, which it asks for when it starts. */
     private long leastRevision;
     private boolean wasLeader;
-    /** Whether this node has waited for the other founders so long that there is no catalog. */
+    /** Whether this node has waited so long for the other founders that no catalog can exist. */
     private volatile boolean isUnformed;
     private boolean wasFounding;
     private long foundingSinceNs;
@@ -151,7 +151,7 @@ public final class CatalogAgent
         final long revision = catalog.takeChanged(pending);
         if (!isRevisionKnown || revision < leastRevision)
         {
-            // An old entry may say that a log is being created here, which has had commands since.
+            // An outdated entry could show a log as still being created here, although it has had commands since.
             removals.suspend();
             askRevision(nowNs);
             return waitNs(nowNs);
@@ -251,7 +251,7 @@ public final class CatalogAgent
         }
     }
 
-    /** Returns whether the log needs another look soon. */
+    /** Returns whether the log must be checked again soon. */
     private boolean look(final Catalog catalog, final int id, final List<Update> updates, final long nowNs)
     {
         final Replicas.Local replica = replicas.replica(id);

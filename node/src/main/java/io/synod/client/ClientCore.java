@@ -28,12 +28,12 @@ import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.StartFound;
 
 /**
- * The connection of a client to all members: its session if it has one, its queries, and the requests of an
- * administrator. Sends commands to the leader in order, and again until they are acknowledged. One thread; no sockets
+ * A client's connection to all members: its session if it has one, its queries, and its administrative requests. It
+ * sends commands to the leader in order, and resends them until they are acknowledged. Single-threaded, with no sockets
  * and no clock.
  * <p>
- * If a session ends early, the outcome of requests that were sent in it is unknown for good. The others are sent in the
- * next session. A producer's next session reports which were stored, so a producer has no unknown outcomes.
+ * If a session ends early, the outcome of the requests sent in it stays unknown. Unsent requests go to the next
+ * session. A producer's next session reports which requests were stored, so a producer has no unknown outcomes.
  */
 @Internal
 public final class ClientCore extends MemberCore
@@ -69,18 +69,17 @@ public final class ClientCore extends MemberCore
     private boolean wasGroupRejected;
     private long resultThrough;
     private long knownChanges;
-    /** What the handler gets: ends where the answer does, and is empty after the call. */
+    /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private AckHandler handler;
 
     /**
      * Starts without a session.
      *
-     * @param nearest          the member that gets the queries which any may answer; {@link Members#NOBODY} if all are
-     *                         alike.
-     * @param maxRequests      number of requests that may wait for their acknowledgement, a power of two.
-     * @param maxBytes         bytes that these may have together, a power of two.
-     * @param maxCommandLength limit in bytes until the leader is known, which has its own.
+     * @param nearest          the member for queries that any member may answer; {@link Members#NOBODY} for none.
+     * @param maxRequests      the maximum number of unacknowledged requests; a power of two.
+     * @param maxBytes         their maximum total size; a power of two.
+     * @param maxCommandLength the limit in bytes until the leader reports its own.
      * @param seed             a random number, different for each client.
      */
     public ClientCore(
@@ -104,7 +103,7 @@ public final class ClientCore extends MemberCore
         admin = new AdminRequests(members, links, seed);
     }
 
-    /** A client that has no room for commands: it makes only requests of {@link #admin}. */
+    /** Creates a client without a command buffer, which makes only {@link #admin} requests. */
     public static ClientCore withoutCommands(final MemberLinks links, final ClientTimes times, final long seed)
     {
         return new ClientCore(links, times, Members.NOBODY, 1, 2 * RequestWindow.HEAD_LENGTH, 0, seed);
@@ -153,7 +152,7 @@ public final class ClientCore extends MemberCore
         return requestId;
     }
 
-    /** As {@link #offer}. The handler gets one answer of the state machine, whatever fails. */
+    /** As {@link #offer}. The handler also gets the state machine's answer, once, even across failovers. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
         wantReplies();
@@ -309,9 +308,9 @@ public final class ClientCore extends MemberCore
     }
 
     /**
-     * Refuses the oldest request or group, which this leader would reject. Requests of a session have no gaps, and
-     * another leader may have taken those that were sent. So if any was sent, the session is closed first, and the
-     * request is refused in the next one.
+     * Rejects the oldest request or group, which this leader would not accept. A session's requests have no gaps, and
+     * another leader may have stored those already sent. So if any was sent, the session is closed first, and the
+     * request is rejected in the next session.
      */
     private int refuseFirst(final long reason)
     {
@@ -359,7 +358,7 @@ public final class ClientCore extends MemberCore
     /**
      * As {@link Appender#obstacle}.
      *
-     * @return a code of {@link Appender}; 0 if nothing hinders.
+     * @return a code of {@link Appender}; 0 if there is no obstacle.
      */
     public long obstacle()
     {
@@ -414,7 +413,7 @@ public final class ClientCore extends MemberCore
     /**
      * The longest command that can be offered now, in bytes.
      *
-     * @return the least of the leader's limit, the payload of a frame, and the room for waiting requests.
+     * @return the minimum of the leader's limit, a frame's payload, and the size of the request buffer.
      */
     public int maxCommandLength()
     {
@@ -427,7 +426,7 @@ public final class ClientCore extends MemberCore
     {
         if (members.noteCluster(state))
         {
-            // Its log may lack what was acknowledged, and have another client's session by the same id.
+            // The new cluster may lack acknowledged commands, and may have given this session id to another client.
             onSessionClosed(memberId, sessionId(), SessionEnd.UNKNOWN);
             queries.onClusterReplaced();
         }
@@ -525,7 +524,7 @@ public final class ClientCore extends MemberCore
             final long first = sender.requestId(runs.firstRequestId(i));
             for (int k = 0; k < runs.requests(i); k++)
             {
-                // Others were acknowledged before, or lie behind a request whose acknowledgement was lost.
+                // Skip duplicates, and requests that follow one whose acknowledgement was lost.
                 final long place = first + k - window.firstRequestId();
                 if (place >= 0 && !window.isEmpty() && place < window.groupSize(window.firstRequestId()))
                 {
@@ -576,7 +575,7 @@ public final class ClientCore extends MemberCore
         wasGroupRejected = reason == SessionEnd.CLOSED && !window.isEmpty() && refusalOf(window.firstRequestId()) == 0;
         sender.end();
         sessionRequest.renew();
-        // Members forget the answers of a session when it ends.
+        // Members discard a session's answers when it ends.
         answers.lose(window.firstRequestId() - 1, handler, nowNs);
         while (producer == null && !window.isEmpty() && sender.wasSent(window.firstRequestId()))
         {
@@ -599,7 +598,7 @@ public final class ClientCore extends MemberCore
         final int length)
     {
         final long id = sender.requestId(requestId);
-        // A new leader may send results again that an earlier one has sent.
+        // A new leader may resend results that an earlier leader already sent.
         final boolean isNew = answers.isWanted() ? answers.lacks(id) : id > resultThrough;
         if (session == sessionId() && isNew && id < window.nextRequestId())
         {
@@ -626,7 +625,7 @@ public final class ClientCore extends MemberCore
         }
         else if (source == sessionId())
         {
-            // The leader hosts no state machine: nobody will answer what it has acknowledged.
+            // The leader hosts no state machine, so the acknowledged commands will get no answers.
             answers.lose(window.firstRequestId() - 1, handler, nowNs);
         }
     }

@@ -16,8 +16,8 @@ import io.synod.session.RecentSequences;
 
 /**
  * The identity and numbers of one producer, which outlast its sessions and connections. Each of its sessions starts
- * with the log's exact last number, and no other session can append under its name, so the client can tell duplicates
- * and gaps before it sends anything. One thread, except where noted; no sockets and no clock.
+ * with the log's exact last number, and no other session can append under its name, so the client can detect duplicates
+ * and gaps before it sends anything. Single-threaded except where noted, with no sockets and no clock.
  */
 @Internal
 public final class ProducerCore
@@ -133,7 +133,7 @@ public final class ProducerCore
         lastNumber.setRelease(recent.lastNumber());
     }
 
-    /** Takes the state in which a session starts. */
+    /** Applies the state in which a session starts. */
     void onOpened(final ProducerState state)
     {
         if (state.lastNumber() < lastNumber())
@@ -150,9 +150,9 @@ public final class ProducerCore
     }
 
     /**
-     * Takes a leader's rejection of the claim.
+     * Handles a leader's rejection of the claim.
      *
-     * @param code         of {@link Proposal}.
+     * @param code         a code of {@link Proposal}.
      * @param currentEpoch the name's epoch, if the claim's is stale.
      * @param wasReplaced  whether this client has seen the cluster be replaced.
      * @return true if the claim has changed, and must be sent as a new request.
@@ -193,7 +193,7 @@ public final class ProducerCore
         return false;
     }
 
-    /** The other codes, such as that of a full disk, are temporary. */
+    /** The other codes, such as for a full disk, are temporary. */
     private void onObstacle(final long code)
     {
         if (code == Proposal.NOT_OWNER)

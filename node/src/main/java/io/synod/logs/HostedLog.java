@@ -42,8 +42,8 @@ import io.synod.server.LogScope;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * This node's replica of a named log. A fault closes the replica and leaves its directory, so that the node's next
- * start tries again; other logs go on. Any thread may call the public methods.
+ * This node's replica of a named log. A fault closes the replica and keeps its directory, so that the node tries again
+ * at its next startup; other logs continue. Any thread may call the public methods.
  */
 public final class HostedLog
 {
@@ -90,7 +90,7 @@ public final class HostedLog
         applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::onRunningFault) :
             new ApplierTask(threads.appliers, this::onRunningFault, this::report);
         executor = new ReplicaExecutor(threads.background, this::report);
-        // From now on the first frames of other founders are kept.
+        // Registers the replica, so that early frames from other founders are buffered.
         replica.wake();
     }
 
@@ -123,7 +123,7 @@ public final class HostedLog
         replica.start(member, duty);
     }
 
-    /** The members come from the directory, so a refusal means that its journal was lost or exchanged. */
+    /** The membership comes from the directory, so a rejection means that its journal was lost or exchanged. */
     private MemberDuty newDuty(final MemberConfig config, final ApplierMailbox mailbox)
     {
         try
@@ -246,7 +246,7 @@ public final class HostedLog
     {
         if (fault.compareAndSet(null, error))
         {
-            // A new node that finds a catalog in place of founding one joins it next.
+            // No error to report: a new node that finds an existing catalog, instead of founding one, joins it next.
             final boolean isLate = plan.id() == LogPlan.CATALOG && !plan.isJoining() && duty != null &&
                 !takesPart() && error instanceof ConfigException;
             if (!isRemoved() && !isLate)
@@ -320,7 +320,7 @@ public final class HostedLog
         return left;
     }
 
-    /** Has the replica do a step, so that it sees what another thread has changed. */
+    /** Wakes the replica, so that it sees what another thread has changed. */
     void wake()
     {
         replica.wake();
@@ -331,7 +331,7 @@ public final class HostedLog
         return plan;
     }
 
-    /** Takes other options, and applies their retention. May wait for the disk. */
+    /** Sets new options, and applies their retention. May block on the disk. */
     void alter(final LogOptions options, final LiveOptions nodeOptions)
     {
         plan = new LogPlan(plan.id(), plan.name(), plan.founders(), plan.isJoining(), options);
@@ -342,7 +342,7 @@ public final class HostedLog
         }
     }
 
-    /** The replica's metrics; zeros until it takes part. */
+    /** The replica's metrics; zeros until it participates. */
     public MemberMetrics metrics()
     {
         return metrics;
@@ -356,7 +356,7 @@ public final class HostedLog
 
     /**
      * Whether the replica is opening its files or replaying its journal, and not waiting for other members. A restored
-     * replica that waits counts too, because it must not be taken for an empty one.
+     * replica that waits counts too, because it must not be mistaken for an empty one.
      */
     public boolean isRecovering()
     {

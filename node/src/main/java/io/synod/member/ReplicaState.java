@@ -175,7 +175,7 @@ final class ReplicaState
         return requestAdapter.onFrame(buffer, offset, length);
     }
 
-    /** Tells the replica how far the journal is durable. */
+    /** Reports the journal's durable position to the replica. */
     int onDurable()
     {
         final long position = journal.durablePosition();

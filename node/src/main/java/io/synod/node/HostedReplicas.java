@@ -19,7 +19,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 import io.synod.transport.client.MemberOrder;
 
-/** Shows the logs of a {@link LogHost} to the catalog's agent. */
+/** Adapts the logs of a {@link LogHost} for the catalog's agent. */
 final class HostedReplicas implements Replicas
 {
     private static final long RETRY_NS = 1_000_000_000L;

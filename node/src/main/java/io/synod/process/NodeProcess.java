@@ -61,8 +61,8 @@ import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.keys.KeyFile;
 
 /**
- * The parts that a node has once in its process: the media driver, the threads, the register of faults and the file of
- * metrics. Runs the {@link Member} of log 0 on them, and the named logs of a {@link LogHost}.
+ * The parts of a node that exist once per process: the media driver, the threads, the fault register and the metrics
+ * file. It runs the {@link Member} of log 0 on them, and the named logs of a {@link LogHost}.
  */
 public final class NodeProcess implements AutoCloseable
 {
@@ -74,11 +74,11 @@ public final class NodeProcess implements AutoCloseable
     private static final int WALL_CLOCK_TRIES = 10;
     private static final long WALL_CLOCK_ERROR_NS = 1_000;
 
-    /** Programs that use this media driver, and streams that lose frames, may wait for it. */
+    /** The replica thread's longest nap. Clients of this media driver, and retransmissions, may have to wait for it. */
     private static final long REPLICA_NAP_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int NAPS_PER_HEARTBEAT = 10;
 
-    /** The same while the node only exchanges heartbeats, which may leave this much later. */
+    /** The longest nap while the node only exchanges heartbeats, which may be delayed by this much. */
     private static final long REPLICA_REST_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final int RESTS_PER_HEARTBEAT = 4;
 
@@ -99,12 +99,10 @@ public final class NodeProcess implements AutoCloseable
     private final FaultRegister faults;
     private final NodeObserver observer;
     private NodeLog log;
-    /**
-     * In the order in which they are closed: the syncer last, so that everything the others wrote is forced to disk.
-     */
+    /** In closing order. The syncer is last, so that everything the others wrote is synced to disk. */
     private final List<AgentRunner> runners = new ArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
-    /** Why the files could not be closed in order; null if they could. */
+    /** Why the files could not be closed cleanly; null if they could. */
     private volatile Throwable closingFault;
     private volatile LogSurvey survey;
 
@@ -191,7 +189,7 @@ public final class NodeProcess implements AutoCloseable
         {
             addRunner(member.newSyncer(clock, () ->
             {
-                // Nobody waits for that.
+                // No thread waits for the fsync.
             }), new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
         }
     }
@@ -264,7 +262,7 @@ public final class NodeProcess implements AutoCloseable
         StartChecks.checkRights(memberConfig.directory());
         if (!Files.exists(memberConfig.directory()))
         {
-            // A refused start leaves nothing behind: the directory may be meant for a backup.
+            // Checked early, so that a failed startup leaves no directory, which may be meant for a restore.
             StartChecks.checkAddress(memberConfig);
         }
         StartChecks.makeDirectory(memberConfig.directory());
@@ -309,7 +307,7 @@ public final class NodeProcess implements AutoCloseable
     private void startThreads()
     {
         faults.start();
-        // Start the syncer first and the applier last, so that each thread finds those running that it waits for.
+        // Start the syncer first and the applier last, so that each thread's dependencies are already running.
         for (int i = runners.size() - 1; i >= 0; i--)
         {
             threads.add(AgentRunner.startOnThread(runners.get(i)));
@@ -344,7 +342,6 @@ public final class NodeProcess implements AutoCloseable
         }
     }
 
-    /** The media driver. */
     public TransportDriver driver()
     {
         return driver;
@@ -365,22 +362,19 @@ public final class NodeProcess implements AutoCloseable
         return faults.fault();
     }
 
-    /** Adds an action that runs once, on a thread of its own, when a fault stops the node. */
+    /** Adds an action that runs once, on a separate thread, when a fault stops the node. */
     public void onFault(final Runnable action)
     {
         faults.onFault(action);
     }
 
-    /**
-     * Adds a listener for changes of the leader. It gets the leader's ballot or {@code Ballot.NONE}, on a thread of its
-     * own.
-     */
+    /** Adds a listener for leader changes. It gets the leader's ballot or {@code Ballot.NONE}, on a separate thread. */
     public void onLeaderChange(final LongConsumer listener)
     {
         observer.onLeaderChange(listener);
     }
 
-    /** Begins to sum up the named logs. The function takes the time, and runs on the observer's thread. */
+    /** Starts to summarize the named logs. The function takes the time, and runs on the observer thread. */
     public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
     {
         survey = new LogSurvey(host, catalog, log::write);
@@ -393,14 +387,14 @@ public final class NodeProcess implements AutoCloseable
         return survey;
     }
 
-    /** Has a daemon thread run an action fifty times a second. The action must not block. */
+    /** Runs an action on a daemon thread fifty times a second. The action must not block. */
     public void onLook(final Runnable look)
     {
         observer.onLook(look);
     }
 
     /**
-     * Waits until the member takes part. Returns false after the timeout, or if a fault has stopped the node.
+     * Waits until the member participates. Returns false after the timeout, or if a fault has stopped the node.
      *
      * @throws InterruptedException if this thread is interrupted.
      */
@@ -409,7 +403,7 @@ public final class NodeProcess implements AutoCloseable
         return duty.takingPart().await(timeout, unit) && fault() == null;
     }
 
-    /** The set of members that this one has not met yet; empty once it takes part. */
+    /** The set of members that this one has not heard from yet; empty once it participates. */
     public long membersNotMet()
     {
         return duty.membersNotMet();
@@ -421,34 +415,33 @@ public final class NodeProcess implements AutoCloseable
         return duty.takesPart();
     }
 
-    /** The last changes of the leader that this member has noticed, the newest first. */
+    /** The latest leader changes that this member has seen, newest first. */
     public List<LeaderChange> leaderChanges()
     {
         return log.leaderChanges();
     }
 
-    /** What the state machine shows of its state: empty without one. Does not wait. */
+    /** The state machine's status tables; empty without one. Does not block. */
     public List<StateTable> stateTables()
     {
         return mailbox == null ? List.of() : mailbox.tables().get();
     }
 
-    /** How long the replica's thread has made no step; about 0 while all is well. */
+    /** How long the replica thread has been stalled; normally about 0. */
     public long stalledNs()
     {
         return observer.stalledNs();
     }
 
-    /** The last slot in the journal when the member began to take part; 0 if it was empty or is not read yet. */
+    /** The journal's last slot when the member began to participate; 0 if it was empty or has not been read yet. */
     public long slotsAtStart()
     {
         return duty.slotsAtStart();
     }
 
     /**
-     * Stops the node on another thread. AgentRunner passes an interrupt of the closing thread on to the threads that it
-     * stops, and an interrupted write would count as a fault of the disk. So an interrupt of the caller must not get
-     * there.
+     * Stops the node on another thread, to shield it from interrupts of the caller. AgentRunner passes the closing
+     * thread's interrupt on to the threads that it stops, and an interrupted write would count as a disk fault.
      */
     @Override
     public void close()
@@ -482,7 +475,7 @@ public final class NodeProcess implements AutoCloseable
         }
     }
 
-    /** What threads of this node use must stay mapped as long as one of them lives: the JVM would crash. */
+    /** Files must stay mapped while any of this node's threads is alive, or the JVM would crash. */
     private void closeFiles()
     {
         if (host != null)
@@ -508,7 +501,7 @@ public final class NodeProcess implements AutoCloseable
         }
     }
 
-    /** AgentRunner does not wait for a thread whose agent has already stopped by itself, as after a fault. */
+    /** AgentRunner does not wait for a thread whose agent has already stopped, as after a fault. */
     private static boolean awaitEnd(final Thread thread)
     {
         try
@@ -522,15 +515,15 @@ public final class NodeProcess implements AutoCloseable
         return !thread.isAlive();
     }
 
-    /** What the log calls the reason of the end. */
+    /** The fault to log as the reason for stopping; null after a clean shutdown. */
     private Throwable endingFault()
     {
         return faults.fault() == null ? closingFault : faults.fault();
     }
 
     /**
-     * Waits until leadership is handed over, but no longer than twice the limit for that: a thread that stops because
-     * of a fault may never answer.
+     * Waits for the leadership transfer, but at most twice its timeout, because a thread that stops after a fault may
+     * never respond.
      */
     private boolean awaitLeft()
     {

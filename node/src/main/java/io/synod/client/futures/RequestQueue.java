@@ -34,8 +34,8 @@ import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 
 /**
- * The commands of all threads, or their queries, from the call to the outcome of the future. At most
- * {@link #MAX_WAITING} wait for their outcome or their callbacks; whoever adds one beyond that waits for room.
+ * Holds the commands, or the queries, of all threads from the call until their futures complete. At most
+ * {@link #MAX_WAITING} may wait for their outcome or their callbacks; beyond that, the caller blocks.
  */
 final class RequestQueue implements AckHandler, AnswerHandler
 {
@@ -64,12 +64,12 @@ final class RequestQueue implements AckHandler, AnswerHandler
     private final Supplier<WaitCause> waitCause;
     private final Queue<Request<?>> added = new ConcurrentLinkedQueue<>();
     private final Room room = new Room();
-    /** The fault that has ended it; null if there was none. */
+    /** The fault that closed this queue; null if there was none. */
     private volatile Throwable fault;
     private volatile boolean isClosed;
     private volatile Thread poller;
 
-    // Of the thread that polls.
+    // Used only by the polling thread.
 
     private final Long2ObjectHashMap<Request<?>> sent = new Long2ObjectHashMap<>();
     private RemoteClient client;
@@ -78,9 +78,9 @@ final class RequestQueue implements AckHandler, AnswerHandler
     private Request<?> next;
 
     /**
-     * Starts empty.
+     * Creates an empty queue.
      *
-     * @param callbacks runs what applications attach to the futures.
+     * @param callbacks runs the callbacks of the futures.
      * @param waitCause explains timeouts.
      */
     RequestQueue(final Callbacks callbacks, final Supplier<WaitCause> waitCause)
@@ -107,7 +107,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         return awaitAdd(newRequest(bytes, consistency, outcome), polled);
     }
 
-    /** As above, for an atomic append or a producer's. The future gives the first sequence. */
+    /** Adds an atomic append or a producer's commands. The future completes with the first sequence. */
     CompletableFuture<Long> add(final Commands commands, final Pollers.Polled polled) throws InterruptedException
     {
         return awaitAdd(newRequest(commands), polled);
@@ -118,7 +118,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
     {
         if (!room.tryAcquire())
         {
-            // Only who has to wait may be interrupted.
+            // Only a caller that has to block can be interrupted.
             awaitRoom();
         }
         return add(request, polled);
@@ -179,14 +179,14 @@ final class RequestQueue implements AckHandler, AnswerHandler
             return;
         }
         callbacks.makeRoom(() -> isClosed || room.availablePermits() > 0);
-        // A callback must not wait for a permit: it may be the one whose end would free it. Nor must who polls.
+        // Neither a callback nor the polling thread may block for a permit: they are what frees permits.
         room.overdraw();
     }
 
     /**
-     * Refuses requests from now on, and those that were not sent yet.
+     * Rejects unsent and future requests.
      *
-     * @param reason the fault that is the cause, unless there was another one before; null if there is none.
+     * @param reason the fault that caused this, or null. Only the first fault is kept.
      */
     void close(final Throwable reason)
     {
@@ -240,7 +240,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /** Tries again where there is no heap for it: the threads of a node that has ended let go of theirs. */
+    /** Retries if the heap is exhausted, because the threads of a stopped node soon release their memory. */
     private void fail(final Request<?> request, final RuntimeException reason)
     {
         for (int i = 0; i < MAX_TRIES && !trySettle(request, reason); i++)
@@ -266,7 +266,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /** Lets callbacks of the future run when it is settled. */
+    /** Passes the answer or failure to the request, and queues its callbacks once it is settled. */
     private <T> void onAnswer(final Request<T> request, final byte[] answer, final RuntimeException reason)
     {
         final CompletionStage<T> rest = request.onAnswer(answer, reason);
@@ -277,7 +277,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         }
         rest.whenComplete((value, failure) ->
         {
-            // As futures tell what comes from another one.
+            // Wrapped as CompletableFuture wraps the failure of an upstream stage.
             request.settle(value, failure == null || failure instanceof CompletionException ?
                 failure : new CompletionException(failure));
             callbacks.add(request.future());
@@ -301,7 +301,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    // Called by the thread that polls.
+    // Called by the polling thread.
 
     /** Sends requests over this connection from now on. */
     void sendOver(final RemoteClient newClient)
@@ -374,7 +374,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         return rejection != null;
     }
 
-    /** The exception for a code that rejects a request for good; null for other codes. */
+    /** The exception for a code that rejects a request permanently; null for other codes. */
     private RuntimeException rejection(final Request<?> request, final long code, final int inFlight)
     {
         if (code == Appender.TOO_LONG)
@@ -435,7 +435,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /** Returns false if there was no heap for the reasons. */
+    /** Returns false if there was no memory for the exceptions. */
     private boolean tryFailAll()
     {
         try
@@ -529,7 +529,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
             rejection != null ? rejection : SynodException.of(reason));
     }
 
-    /** The answer may have come before. */
+    /** Does nothing if the request has already completed. */
     private void failSent(final long requestId, final RuntimeException reason)
     {
         final Request<?> request = sent.remove(requestId);
