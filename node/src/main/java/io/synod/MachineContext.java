@@ -4,8 +4,9 @@ package io.synod;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * The environment of the state machine of one replica of a named log. All methods are thread-safe. Only the name, id
- * and options are the same on every member, so the replicated state must not depend on anything else.
+ * The environment of the state machine of one replica of a named log. All methods are thread-safe. Only the name, the
+ * id, and the options' state machine and properties are the same on every member, so the replicated state must not
+ * depend on anything else.
  */
 public interface MachineContext
 {
@@ -15,7 +16,10 @@ public interface MachineContext
     /** Returns the log's id, which no other log of the cluster ever has. */
     int logId();
 
-    /** Returns the options with which the log was created. */
+    /**
+     * Returns the log's options. The state machine and the properties never change. {@link NamedLogs#alter} can change
+     * the others, and each member sees that at a different point of the log.
+     */
     LogOptions options();
 
     /** Returns the id of the member that hosts this replica. */
