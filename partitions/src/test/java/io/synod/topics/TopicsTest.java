@@ -286,12 +286,14 @@ class TopicsTest
             try (TopicConsumer first = consumer(topic, options.withName("first")))
             {
                 pollUntil(() -> seen.size() >= 100, first);
-                pollUntil(() -> second.assignments().size() == 2, first, second);
+                // Either of them may get the larger share.
+                pollUntil(() -> first.assignments().size() * second.assignments().size() == 2 * 3, first, second);
                 send(topic, 300, 600);
                 pollUntil(() -> seen.size() >= 450, first, second);
                 final GroupStatus status = topic.group("g").status().orElseThrow();
                 assertEquals(List.of("first", "second"), status.consumers());
-                assertEquals(3, status.partitions().stream().filter(each -> "first".equals(each.owner())).count());
+                assertEquals(first.assignments().size(),
+                    status.partitions().stream().filter(each -> "first".equals(each.owner())).count());
                 assertFails(Reason.REJECTED, "has consumers", () -> topic.group("g").reset(Start.now()));
             }
             pollUntil(() -> second.assignments().size() == 5 && seen.size() >= 600, second);
