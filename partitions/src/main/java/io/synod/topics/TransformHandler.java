@@ -56,11 +56,28 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     {
         while (!transformer.isDone(records))
         {
-            final CompletableFuture<Void> request = transformer.advance(records);
+            final CompletableFuture<Void> request = advance(records);
             while (!hasEnded(request))
             {
                 giveUpIfClosed();
             }
+        }
+    }
+
+    /** {@link Producer#encode} throws in the function if a partition of an output is missing or not permitted. */
+    private CompletableFuture<Void> advance(final List<TopicRecord<T>> records)
+    {
+        try
+        {
+            return transformer.advance(records);
+        }
+        catch (final SynodException ex)
+        {
+            if (ex.reason() == Reason.NO_SUCH_LOG || ex.reason() == Reason.NOT_PERMITTED)
+            {
+                throw new Delivery.Aborted(ex);
+            }
+            throw ex;
         }
     }
 
@@ -80,12 +97,26 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
         {
             if (!Futures.reasonOf(ex).isTransient() && !(ex.getCause() instanceof RejectedExecutionException))
             {
-                throw new Delivery.Aborted(Futures.failure("append the outputs for the " + input, ex));
+                throw stopFor(Futures.failure("append the outputs for the " + input, ex));
             }
             giveUpIfClosed();
             LockSupport.parkNanos(RETRY_NS);
             return true;
         }
+    }
+
+    /**
+     * The appender may belong to another client. If only that one is closed, the handler has to fail, which stops the
+     * listener under every policy. An abort would look like the listener's own close.
+     */
+    private RuntimeException stopFor(final SynodException failure)
+    {
+        if (failure.reason() != Reason.CLOSED)
+        {
+            return new Delivery.Aborted(failure);
+        }
+        giveUpIfClosed();
+        return failure;
     }
 
     private void giveUpIfClosed()

@@ -22,6 +22,7 @@ import io.synod.Codec;
 import io.synod.ErrorPolicy;
 import io.synod.LogOptions;
 import io.synod.Start;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
@@ -213,5 +214,43 @@ class TransformTest
         copyUntil("a");
         assertThrows(IllegalArgumentException.class, () -> transform(ConsumerOptions.noGroup(), List::of));
         assertThrows(IllegalArgumentException.class, () -> transform(GROUP.withManualCommit(), List::of));
+    }
+
+    @Test
+    void anOutputThatCannotBeOpenedStopsTheListenerEvenIfItSkipsFailures() throws Exception
+    {
+        create("gap", "a");
+        final SynodClient admin = cluster.newClient();
+        Topics.on(admin.logs()).increasePartitions("gap-out", 2).get();
+        admin.logs().drop("gap-out/1").get();
+        assertThrows(SynodException.class, output::allPartitions);
+        try (TopicListener listener = transform(GROUP.withErrorPolicy(ErrorPolicy.skip()), List::of))
+        {
+            assertEquals(Reason.NO_SUCH_LOG, reasonOfStop(listener));
+            assertEquals(0, listener.status().skipped());
+        }
+    }
+
+    @Test
+    void anAppenderWhoseClientIsClosedFailsTheListener() throws Exception
+    {
+        create("orphaned", "a");
+        final AtomicAppender closed;
+        try (SynodClient other = cluster.newClient())
+        {
+            closed = AtomicAppender.open(other.logs(), "appender").get();
+        }
+        try (TopicListener listener =
+            input.transform(GROUP.withErrorPolicy(ErrorPolicy.skip()), Codec.utf8(), closed, record -> List.of()))
+        {
+            assertEquals(Reason.CLOSED, reasonOfStop(listener));
+            assertFalse(listener.status().isHealthy());
+        }
+    }
+
+    private static Reason reasonOfStop(final TopicListener listener)
+    {
+        return Futures.reasonOf(
+            assertThrows(ExecutionException.class, () -> listener.completion().get(30, TimeUnit.SECONDS)));
     }
 }
