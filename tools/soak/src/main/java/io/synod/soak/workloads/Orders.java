@@ -38,7 +38,7 @@ public final class Orders implements Workload
     public static final List<String> GROUPS = List.of("billing", "shipping");
 
     static final Grant CONSUMER = new Grant("consumer", "--may append,read --logs " + TOPIC + "/",
-        Stream.concat(GROUPS.stream(), Stream.of(Processor.GROUP, Sink.GROUP, XaTransfers.SHIPMENTS,
+        Stream.concat(GROUPS.stream(), Stream.of(Processor.GROUP, Copies.GROUP, Sink.GROUP, XaTransfers.SHIPMENTS,
         DeadLetters.GROUP))
         .map(group -> "--grant consume=" + TOPIC + ":" + group).collect(Collectors.joining(" ")));
     private static final Grant PRODUCER =

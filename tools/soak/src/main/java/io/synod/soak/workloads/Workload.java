@@ -15,7 +15,7 @@ public interface Workload
     {
         return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),
             new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes(), new Imports(),
-            new DeadLetters());
+            new DeadLetters(), new Copies(), new Outbox());
     }
 
     /** The least rights that the manual says its clients need. */

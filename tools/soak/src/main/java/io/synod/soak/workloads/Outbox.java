@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+
+import io.synod.Codec;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.node.SynodClient;
+import io.synod.topics.NumberedProducer;
+import io.synod.topics.ProducerRecord;
+import io.synod.topics.Topic;
+
+/**
+ * A numbered producer that keeps acting as if it had crashed: it closes with a record in flight, opens its name again,
+ * and resends its last records. It starts after the upgrade.
+ */
+final class Outbox implements Workload
+{
+    private static final String TOPIC = "outbox";
+    private static final int ROUND = 4;
+    private static final Grant GRANT = new Grant("outbox", "--may append,read --logs " + TOPIC + "/",
+        "--grant produce=" + TOPIC + " --grant consume=" + TOPIC);
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(GRANT);
+    }
+
+    @Override
+    public List<String> creationCommands()
+    {
+        return List.of("topic create " + TOPIC + " --partitions 2");
+    }
+
+    @Override
+    public void start(final Application application)
+    {
+        if (!Application.isReleased())
+        {
+            application.run(TOPIC, new Relay(application)::run);
+        }
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
+    {
+        return Application.isReleased() ? Map.of() : Map.of(TOPIC, Orders.readAll(auditor, TOPIC));
+    }
+
+    /** A separate class, so that the jars of the last release need not load it. */
+    private static final class Relay
+    {
+        private final Application application;
+        private long lastNumber;
+
+        Relay(final Application application)
+        {
+            this.application = application;
+        }
+
+        /** After a restore, it starts without records to resend, because the ledger expects lost ones to stay lost. */
+        void run() throws Exception
+        {
+            final Topic topic = Orders.open(application.client(GRANT), TOPIC);
+            final NavigableMap<Long, String> recent = new TreeMap<>();
+            while (true)
+            {
+                try (NumberedProducer<String> producer =
+                    topic.openProducer(Application.setting("instance"), Codec.utf8()))
+                {
+                    sendRound(producer, recent);
+                }
+                catch (final Exception ex)
+                {
+                    // The clients may be upgraded before the members.
+                    if (!Task.isTransient(ex) &&
+                        SynodException.failureOf(ex).filter(each -> each.reason() == Reason.UNSUPPORTED).isEmpty())
+                    {
+                        throw ex;
+                    }
+                    Application.log(TOPIC + " opens its producer again", ex);
+                    Thread.sleep(1000);
+                }
+            }
+        }
+
+        private void sendRound(final NumberedProducer<String> producer, final NavigableMap<Long, String> recent)
+            throws Exception
+        {
+            for (final Map.Entry<Long, String> each : recent.entrySet())
+            {
+                await(each.getValue(), send(producer, each.getKey(), each.getValue()));
+            }
+            recent.clear();
+            for (int count = 1; count <= ROUND; count++)
+            {
+                Thread.sleep(700);
+                final String id = application.newId();
+                recent.put(++lastNumber, id);
+                Event.SENT.report(TOPIC, id, TOPIC);
+                final Future<?> sent = send(producer, lastNumber, id);
+                if (count < ROUND)
+                {
+                    await(id, sent);
+                }
+            }
+        }
+
+        private static Future<?> send(final NumberedProducer<String> producer, final long number, final String id)
+            throws InterruptedException
+        {
+            return producer.send(number, ProducerRecord.of(id, id));
+        }
+
+        private static void await(final String id, final Future<?> sent) throws Exception
+        {
+            Application.await(sent);
+            Event.ACKNOWLEDGED.report(TOPIC, id);
+        }
+    }
+}
