@@ -200,6 +200,27 @@ class TransformTest
     }
 
     @Test
+    void aListenerClosesWhileItsOutputsWaitAndItsGroupDoesNotPassThem() throws Exception
+    {
+        create("waiting", "a");
+        try (LocalCluster other = LocalCluster.builder(1).namedLogs().start())
+        {
+            final AtomicAppender stopped = AtomicAppender.open(other.newClient().logs(), "appender").get();
+            final CompletableFuture<Void> called = new CompletableFuture<>();
+            final TopicListener listener = input.transform(GROUP, Codec.utf8(), stopped, record ->
+            {
+                other.stop(0);
+                called.complete(null);
+                return List.of();
+            });
+            called.get();
+            listener.close();
+            listener.completion().get();
+        }
+        copyUntil("a");
+    }
+
+    @Test
     void outputsThatTheClusterRejectsStopTheListenerEvenIfItSkipsFailures() throws Exception
     {
         create("rejected", "a");
