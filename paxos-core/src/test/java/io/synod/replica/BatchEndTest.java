@@ -19,6 +19,7 @@ import io.synod.port.Inbox;
 import io.synod.quorum.Membership;
 import io.synod.session.Claimant;
 import io.synod.session.LogState;
+import io.synod.session.ProducerClaim;
 import io.synod.testkit.DirectCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,6 +42,8 @@ final class BatchEndTest
         "timeNs", "isJournalFull", "roleCause", "onTraffic", "hostReady", "stand", "restNs",
         "campaignSoon", "treatDemotionsAsRemovals");
 
+    private static final Set<String> OFFERS = Set.of("offer", "offerAll");
+
     private final DirectCluster cluster = new DirectCluster(IntStream.range(0, 3)
         .mapToObj(i -> ReplicaConfig.defaults(i, Membership.ofVoters(3)))
         .toList());
@@ -55,7 +58,7 @@ final class BatchEndTest
             ReplicaSnapshots.class.getDeclaredMethods())
             .flatMap(Arrays::stream)
             .filter(method -> Modifier.isPublic(method.getModifiers()))
-            .filter(method -> !READS.contains(method.getName()) && !"offer".equals(method.getName()));
+            .filter(method -> !READS.contains(method.getName()) && !OFFERS.contains(method.getName()));
     }
 
     @BeforeEach
@@ -114,6 +117,10 @@ final class BatchEndTest
             if (type == boolean.class)
             {
                 return false;
+            }
+            if (type == ProducerClaim.class)
+            {
+                return new ProducerClaim("importer", ProducerClaim.Mode.NEXT, 1, 1, 0, SECOND_NS);
             }
             if (type == Claimant.class)
             {
