@@ -346,7 +346,7 @@ final class RecoveryTest
     {
         openWith(1).close();
         storage.flip(name, 8, 4);
-        final int newest = Mark.NAME.equals(name) ? 3 : Identity.NAME.equals(name) ? 1 : 2;
+        final int newest = Mark.NAME.equals(name) ? 4 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
             name + ": has format version 5", "reads only up to " + newest, "newer");
@@ -359,7 +359,7 @@ final class RecoveryTest
         storage.flip(Mark.NAME, 512 + 8, 4);
 
         assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 5", "reads only up " +
-            "to 3");
+            "to 4");
     }
 
     @Test
