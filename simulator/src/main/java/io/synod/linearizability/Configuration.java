@@ -2,14 +2,13 @@
 package io.synod.linearizability;
 
 /**
- * A state that the system may be in, and how it got there: which of the operations under way have happened. An
- * operation is
+ * A possible state of the system, together with which of the pending operations have taken effect. An operation is
  * <ul>
- * <li>taken: it has happened, and does so only once;
- * <li>free: both are possible, that it has happened and that it has not. So it may happen, and need not;
- * <li>owed, if it is neither: it must happen before it returns.
+ * <li>taken: it has taken effect, and cannot do so again;
+ * <li>free: it may or may not have taken effect, so it can still do so, but need not;
+ * <li>owed, if it is neither: it must take effect before it returns.
  * </ul>
- * Any choice among the free ones is possible together. That is what saves the search from trying all of them.
+ * Every combination of the free operations is possible, so the search does not have to enumerate them.
  */
 final class Configuration<S>
 {
@@ -65,7 +64,7 @@ final class Configuration<S>
         return new Configuration<>(equalState, taken, free);
     }
 
-    /** The slot is empty, for the next operation. */
+    /** Returns a copy in which the slot is cleared for the next operation. */
     Configuration<S> withoutSlot(final int slot)
     {
         final Configuration<S> copy = new Configuration<>(state, taken.clone(), free.clone());
@@ -75,8 +74,8 @@ final class Configuration<S>
     }
 
     /**
-     * Whether all that can follow another configuration with the same state can follow this one too: each operation is
-     * free here, or the same in both.
+     * Whether every continuation of another configuration with the same state is also possible from this one: each
+     * operation is free here, or has the same status in both.
      */
     boolean covers(final Configuration<S> other)
     {

@@ -8,20 +8,20 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Decides the history of one key. First it follows a few configurations only, which mostly finds an order if there is
- * one. If these lead nowhere, it goes back to where it left out the first one, and follows more.
+ * Decides whether the history of one key is linearizable. It first keeps only a few configurations, which usually finds
+ * an order if there is one. If that fails, it returns to the first dropped configuration and keeps more.
  */
 final class Decision<S, I, O>
 {
     private static final int FIRST_WIDTH = 64;
-    /** How much of the history before a contradiction, and behind it, is looked at to explain it. */
+    /** How many events before and after a contradiction are examined to explain it. */
     private static final int EVENTS_BEFORE = 256;
     private static final int EVENTS_BEHIND = 64;
     private static final int MAX_STEPS_OF_A_TRIAL = 5_000;
 
     private final SequentialModel<S, I, O> model;
     private final Timeline<I, O> timeline;
-    /** Before the last events, the newest one at the end. No configuration is missing in them. */
+    /** The complete (not narrowed) frontiers before the most recent events, oldest first. */
     private final Deque<Frontier<S>> complete = new ArrayDeque<>();
     private int completeLimit;
 

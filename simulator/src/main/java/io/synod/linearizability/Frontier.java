@@ -54,7 +54,7 @@ final class Frontier<S>
         return size;
     }
 
-    /** A part of it, from all states alike. */
+    /** Returns at most {@code maxSize} configurations, taken evenly from all states. */
     Frontier<S> narrowedTo(final int maxSize)
     {
         final Frontier<S> narrowed = new Frontier<>();

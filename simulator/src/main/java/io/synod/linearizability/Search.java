@@ -7,13 +7,12 @@ import java.util.Deque;
 import java.util.concurrent.CancellationException;
 
 /**
- * Walks along a history and keeps all configurations that are possible. Only a return asks for work: the operation must
- * have happened by then, perhaps behind others that are under way. If no configuration is left, no order explains the
- * history.
+ * Walks through a history and keeps all possible configurations. Only a return requires work: the operation must have
+ * taken effect by then, possibly after other pending ones. If no configuration is left, no order explains the history.
  * <p>
- * The idea to try orders is Wing's and Gong's ("Testing and Verifying Concurrent Objects", 1993), the one to remember
- * configurations, and to let operations happen when a return needs them, Lowe's ("Testing for linearizability", 2017).
- * That many configurations are covered by one with free operations is added here.
+ * Trying orders is due to Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). Caching configurations, and
+ * applying operations only when a return needs them, is due to Lowe ("Testing for linearizability", 2017). This class
+ * adds free operations, which let one configuration cover many.
  */
 final class Search<S, I, O>
 {
@@ -21,9 +20,9 @@ final class Search<S, I, O>
     /** Operations that need not have happened, and whose answers do not count. */
     private final BitSet ignored;
     private final StateGraph<S, I, O> graph;
-    /** Slots of operations that return one day. */
+    /** The slots of pending operations that eventually return. */
     private final BitSet answered = new BitSet();
-    /** Of one step: the states behind what may have happened unseen. */
+    /** Scratch space of {@link #freeHidden}: the state after each hidden operation found so far. */
     private final StateNode<S>[] hiddenStates;
     private int event;
     private Frontier<S> frontier;
@@ -181,7 +180,7 @@ final class Search<S, I, O>
         return settled;
     }
 
-    /** Whether an operation is under way, and would change the state and give the right answer. */
+    /** Whether an operation is pending, and would change the state and give the recorded answer. */
     private boolean canHappen(final Configuration<S> before, final int slot)
     {
         if (!graph.isPending(slot) || before.isTaken(slot) ||
@@ -239,9 +238,9 @@ final class Search<S, I, O>
     }
 
     /**
-     * Whatever may have happened right before the step without showing in its state or answer is free. Several such
-     * operations must be possible one after the other, in the order in which they are found here, whichever of them are
-     * left out: so each must leave the same state whether or not any of the others came before it.
+     * Marks as free each operation that could have happened right before this step without affecting its state or
+     * answer. Any subset of these operations must be possible, in the order in which they are found here. So each must
+     * leave the same state whether or not the others preceded it.
      */
     private Configuration<S> freeHidden(final Configuration<S> before, final int slot, final Configuration<S> after)
     {
@@ -269,7 +268,7 @@ final class Search<S, I, O>
         return result;
     }
 
-    /** What could happen now and change nothing is free. */
+    /** Marks as free each operation that could happen now without changing the state. */
     private Configuration<S> freeWithoutEffect(final Configuration<S> configuration)
     {
         Configuration<S> result = configuration;

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Asks the model, each query once: the same states come again and again. */
+/** Caches the model's transitions, because the same states recur often. */
 final class StateGraph<S, I, O>
 {
     private static final int MAX_NODES = 1 << 13;
@@ -23,9 +23,9 @@ final class StateGraph<S, I, O>
     /** Slots of operations without an answer, in the order of their calls. */
     private final int[] unanswered;
     private int unansweredCount;
-    /** For each slot of theirs the state that it has left so far, whatever was before. */
+    /** For each unanswered operation's slot, the first resulting state that was observed. */
     private final StateNode<S>[] usualNexts;
-    /** Slots of those that have left different states: what they do depends on what came before. */
+    /** The slots of unanswered operations whose resulting state depends on the previous state. */
     private final long[] dependent;
 
     @SuppressWarnings("unchecked")
@@ -59,7 +59,7 @@ final class StateGraph<S, I, O>
         return nodes.size() > MAX_NODES;
     }
 
-    /** All nodes that were handed out are void. */
+    /** Clears the cache, which invalidates all nodes that were handed out. */
     void clear()
     {
         nodes.clear();

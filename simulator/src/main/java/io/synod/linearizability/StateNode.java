@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.linearizability;
 
-/** A state, once for all equal ones, with what the operations under way would do to it. */
+/** An interned state, with the cached effect of each pending operation on it. */
 final class StateNode<S>
 {
     final S state;
@@ -9,7 +9,7 @@ final class StateNode<S>
     private final int[] tried;
     private final boolean[] isRight;
     private final StateNode<S>[] nexts;
-    /** Slots of operations without an answer that change this state, of the first ones that were called. */
+    /** The slots of the unanswered operations that change this state, among the first {@code effectsOf} of them. */
     final long[] effects;
     private int effectsOf;
 
@@ -47,7 +47,7 @@ final class StateNode<S>
         return nexts[slot];
     }
 
-    /** Of how many operations without an answer the effects are known. */
+    /** The number of unanswered operations whose effects are known. */
     int effectsOf()
     {
         return effectsOf;

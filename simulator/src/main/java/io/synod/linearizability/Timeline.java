@@ -16,7 +16,7 @@ import java.util.Map;
 final class Timeline<I, O>
 {
     private final List<Operation<I, O>> operations;
-    /** Operation times 2, and 1 more for its return. */
+    /** Each event is the operation's index times 2, plus 1 if it is the return. */
     private final int[] events;
     private final int[] slots;
     final int slotLimit;
@@ -117,15 +117,15 @@ final class Timeline<I, O>
     }
 
     /**
-     * The last operation before one without an answer that has none either and asks for the same. As nobody can tell
-     * them apart, it is enough to try them in the order of their calls.
+     * For an unanswered operation, the latest earlier unanswered one with the same input, or -1. Such twins are
+     * indistinguishable, so it is enough to try them in the order of their calls.
      */
     int twinOf(final int operation)
     {
         return twins[operation];
     }
 
-    /** What is under way before an event: the operation in each slot, or -1. */
+    /** The operations pending before an event: the operation in each slot, or -1. */
     int[] pendingBefore(final int event)
     {
         final int[] pending = new int[slotLimit];

@@ -16,7 +16,7 @@ import io.synod.protocol.Ballot;
  */
 final class CutLinks
 {
-    /** Stands for all clients, where others are the id of a member. */
+    /** The party that represents all clients. Other parties are member ids. */
     static final int CLIENTS = Ballot.MAX_MEMBER_ID + 1;
 
     private static final int PARTIES = CLIENTS + 1;

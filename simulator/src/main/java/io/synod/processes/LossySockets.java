@@ -23,7 +23,7 @@ import io.synod.transport.aeron.ReceiveEndpoint;
 import io.synod.transport.aeron.SendEndpoint;
 
 /**
- * The sockets of a member, which lose all datagrams of links that are cut.
+ * A member's sockets, which drop all datagrams on cut links.
  *
  * <pre>
  *   member 0                                member 1
@@ -32,10 +32,9 @@ import io.synod.transport.aeron.SendEndpoint;
  *   Receiver     &lt;-- data, setup ---------  Sender to 0
  *                --- status, NAK --------&gt;
  * </pre>
- *
- * Each stream has a {@code Sender} of its own at one end, which knows the address of the other one. So the two senders
- * of a link see all that goes over it, and can lose it; the receivers could not tell peers by their addresses. For
- * clients both kinds are needed, since their own senders are not under control here.
+ * Each stream has its own {@code Sender}, which knows the address of the other end. So the two senders of a link see
+ * all of its traffic and can drop it, whereas receivers cannot identify peers by address. Client traffic must be
+ * dropped in both kinds of socket, because the clients' senders are not controlled here.
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
@@ -43,12 +42,12 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
     private static final int HEARTBEATS_STREAM_ID = 0;
     private static final int PEERS_STREAM_ID = 1;
 
-    /** Of this process, which has one member. */
+    /** The sockets of this process's only member. */
     private static volatile LossySockets installed;
 
     /**
-     * Has each media driver that this process starts from now on use such sockets. The member is that of this process;
-     * all members must have different ports. The links are looked up for each datagram.
+     * Makes every media driver that this process starts from now on use these sockets. All members must have different
+     * ports. The state of the link is looked up for each datagram.
      */
     static void install(final CutLinks links, final int memberId, final MemberAddresses members)
     {
@@ -62,7 +61,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         return links.isCut(memberId, party);
     }
 
-    /** The member at a port; where none is, a client listens. */
+    /** The member that listens on a port, or {@link CutLinks#CLIENTS} if none does. */
     private int partyAt(final int port)
     {
         final int[] party = {CutLinks.CLIENTS};
@@ -75,7 +74,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         return streamId != PEERS_STREAM_ID && streamId != HEARTBEATS_STREAM_ID && isCut(CutLinks.CLIENTS);
     }
 
-    /** Aeron makes one by its name, and so needs it public. */
+    /** Public because Aeron instantiates it by name. */
     public static final class Supplier implements SendChannelEndpointSupplier, ReceiveChannelEndpointSupplier
     {
         @Override
@@ -96,7 +95,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         }
     }
 
-    /** Sends to one peer or client, and receives what that says of the stream. */
+    /** Sends to one peer or client, and receives its status messages and NAKs. */
     private static final class Sender extends SendEndpoint
     {
         private final LossySockets sockets;
@@ -127,7 +126,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         }
     }
 
-    /** Receives from all peers and clients, and loses what clients send, and what it would tell them of that. */
+    /** Receives from all peers and clients. While clients are cut off, drops their data and the responses to it. */
     private static final class Receiver extends ReceiveEndpoint
     {
         private final LossySockets sockets;

@@ -48,7 +48,7 @@ final class MemberMain
             });
             while (System.in.read() >= 0)
             {
-                // Nothing is said: the end of the input is what counts.
+                // The input is ignored. Only its end matters.
             }
         }
     }

@@ -47,7 +47,7 @@ final class MemberProcess extends JavaProcess
         return isRunning() && counter("role") == Role.LEADER.ordinal();
     }
 
-    /** Of this life of the process: a file of the last one does not count. */
+    /** Reads a counter of the current process. Returns 0 if the file was left by an earlier one. */
     private long counter(final String name)
     {
         try
@@ -61,7 +61,7 @@ final class MemberProcess extends JavaProcess
         }
     }
 
-    /** Returns when it is dead. */
+    /** Waits until the process has exited. */
     void awaitEnd()
     {
         if (!awaitEnd(END_SECONDS))

@@ -8,7 +8,7 @@ import io.synod.ReplicatedStateMachine;
 /** A query that is put to a state machine, and whether the machine wants to answer it later. */
 final class Asking implements ReplicatedStateMachine.Query
 {
-    /** What a machine is told that wants to answer later. */
+    /** Whether the state machine asked to defer its answer, and whether that was granted. */
     enum Delay
     {
         NOT_WANTED, GRANTED, REFUSED
@@ -18,7 +18,7 @@ final class Asking implements ReplicatedStateMachine.Query
     private final Framed framed;
     private Delay delay = Delay.NOT_WANTED;
 
-    /** Members and the instances that they are compared with get other bytes before the query. */
+    /** Members and reference instances get different bytes before the query's offset; see {@link Framed}. */
     Asking(final ReplicatedStateMachine.Query query, final boolean isMember)
     {
         this.query = query;

@@ -13,25 +13,25 @@ import java.util.function.LongToIntFunction;
 import io.synod.Consistency;
 
 /**
- * What clients were told, against the order of the log: each command is there once, its answer is that of the state
- * machine, and whatever was known before a command was sent lies before it.
+ * Checks clients' results against the log: each command appears once, its result is the state machine's, and it is
+ * ordered after every command that had completed before it was sent.
  */
 final class Clients
 {
-    /** Something that was asked. */
+    /** A command or query that a client has sent. */
     private static final class Asked
     {
         private final ByteBuffer bytes;
         /** Null for a command. */
         private final Consistency consistency;
         /**
-         * The last sequence that any client knew when this was sent. For a query, the last one that any member knew
-         * to be decided: that is more than clients could notice, and finds mistakes sooner.
+         * The last sequence that any client knew when this was sent. For a query, it is the last one that any member
+         * knew to be decided. That is stricter than clients could observe, and finds bugs sooner.
          */
         private long knownBefore;
         private long sequence;
         private boolean isAnswered;
-        /** It was in the log, behind a backup that the cluster was restored from. */
+        /** Whether it was appended after a backup from which the cluster was then restored. */
         private boolean isLost;
 
         private Asked(final byte[] bytes, final Consistency consistency, final long knownBefore)
@@ -46,7 +46,7 @@ final class Clients
             return consistency != null;
         }
 
-        /** The last command that the state must have that answers this query. */
+        /** The sequence that the state must include when it answers this query. */
         private long leastSequence()
         {
             return consistency == Consistency.LINEARIZABLE ? knownBefore : consistency.leastSequence();
@@ -77,12 +77,12 @@ final class Clients
     private final Map<Long, Session> sessions = new HashMap<>();
     /** The order of the log. */
     private final List<Name> order = new ArrayList<>();
-    /** Of each command in the order. */
+    /** The session of each command in the order. */
     private final List<Session> sessionOf = new ArrayList<>();
     private final List<ByteBuffer> answers = new ArrayList<>();
     private final Set<Name> inOrder = new HashSet<>();
     private final Set<Answered> answered = new HashSet<>();
-    /** What stands in the log for commands that the state had no room for. */
+    /** The markers that replace commands in the log when the state machine's limit refuses them. */
     private final Set<ByteBuffer> refusals = new HashSet<>();
     private long known;
 
@@ -101,7 +101,7 @@ final class Clients
         refusals.add(refusal);
     }
 
-    /** The next command of the log. Returns whose it is. */
+    /** Adds the next command of the log to the order, and returns its name. */
     Name place(final Event command)
     {
         final Session session = sessions.get(command.sessionId());
@@ -138,7 +138,7 @@ final class Clients
         answered.add(new Answered(query, sequence, answer));
     }
 
-    /** The cluster goes on from a backup: later commands are lost, though clients may know of them. */
+    /** The cluster is restored from a backup. Later commands are lost, even if they were acknowledged. */
     void restore(final long throughSequence)
     {
         while (order.size() > throughSequence)
@@ -202,7 +202,7 @@ final class Clients
             check(sequence >= query.leastSequence(), "a query was served from a stale state", name);
             check(answered.contains(new Answered(query.bytes, sequence, ByteBuffer.wrap(answer))),
                 "a client received a result that differs from the state machine's", name);
-            // An answer from before a restore may still have been under way.
+            // An answer from before a restore may still have been in flight.
             known = Math.max(known, Math.min(sequence, order.size()));
         }
         else
@@ -214,7 +214,7 @@ final class Clients
         }
     }
 
-    /** All that clients know of the log is so. */
+    /** Checks that every acknowledged command is in the log at its acknowledged sequence. */
     void checkEnd()
     {
         asked.forEach((name, command) -> check(

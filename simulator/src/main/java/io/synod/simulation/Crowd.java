@@ -24,7 +24,7 @@ record Crowd(int count, Function<? super Random, byte[]> source)
         return crowds.stream().mapToInt(Crowd::count).sum();
     }
 
-    /** All their requests in a run: {@code each} commands or queries for each client. */
+    /** Draws the requests of all clients for one run: {@code each} commands or queries per client. */
     static List<List<byte[]>> draw(final List<Crowd> crowds, final long seed, final int each)
     {
         final SplittableRandom seeds = new SplittableRandom(seed);

@@ -6,7 +6,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** A command, a timer or a restore, as state machines get it. Only a command has bytes; else they are null. */
+/** A command, a timer or a restore, as delivered to state machines. {@code bytes} is null unless it is a command. */
 record Event(
     long sequence,
     long sessionId,
@@ -29,7 +29,7 @@ record Event(
         return new Event(0, 0, timerId, timeNs, null, false, null);
     }
 
-    /** The cluster goes on from a backup. */
+    /** The event that follows a restore from a backup. */
     static Event ofRestored(final long timeNs)
     {
         return new Event(0, 0, 0, timeNs, null, true, null);

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/**
- * What a run has found. An error, so that it comes through code that expects exceptions of a state machine.
- */
+/** A failure found by a run. It is an Error, so that code which catches a state machine's exceptions lets it pass. */
 final class Failure extends Error
 {
     private static final long serialVersionUID = 1L;
@@ -17,7 +15,7 @@ final class Failure extends Error
         this.what = what;
     }
 
-    /** The same, with more about where it was found. */
+    /** Returns a copy whose message also says where the failure was found. */
     Failure at(final String where)
     {
         return new Failure(what, getMessage().substring(what.length()) + where, getCause());

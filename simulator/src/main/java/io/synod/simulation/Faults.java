@@ -3,7 +3,7 @@ package io.synod.simulation;
 
 import io.synod.simulator.Fault;
 
-/** Faults in words. */
+/** Describes faults for failure reports. */
 final class Faults
 {
     private Faults()

@@ -5,8 +5,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A command or query as a machine gets it: behind as many other bytes, and empty after the call. The others are the
- * same bytes at one call and wrong ones at the next, so that a machine shows which forgets the offset.
+ * The buffer in which a state machine gets a command or query. The payload follows a prefix of equal length, which
+ * alternates between a copy and its complement, to expose a state machine that ignores the offset. The buffer is
+ * emptied after the call.
  */
 final class Framed
 {

@@ -15,8 +15,8 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 
 /**
- * The state machine of one member, in one of its lives. Whatever it does is compared with what the reference did at the
- * same place of the log. Snapshots begin with that place.
+ * Wraps one member's state machine from one start to the next crash, and compares its behaviour with the reference's at
+ * the same position in the log. Snapshots are prefixed with that position.
  */
 final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateMachine
 {
@@ -144,7 +144,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
         }
     }
 
-    /** A snapshot that is written some commands later, as by the thread of a node. */
+    /** A snapshot that is written some commands later, as a node's background thread would write it. */
     private final class Written implements Snapshot
     {
         private final Snapshot snapshot;

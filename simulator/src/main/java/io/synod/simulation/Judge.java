@@ -18,7 +18,7 @@ import io.synod.simulator.Fault;
 import io.synod.simulator.SimProcess;
 import io.synod.simulator.check.Violation;
 
-/** Watches a run: what the members' state machines do, and what clients are told. */
+/** Checks a run: the behaviour of the members' state machines, and the results that clients receive. */
 final class Judge<M extends ReplicatedStateMachine> implements Application
 {
     private final Supplier<M> machines;
@@ -30,19 +30,19 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     private Reference<M> reference;
     private final Clients clients;
     private final Programs programs;
-    /** Bytes of a command that members take. */
+    /** The maximum command length that members accept. */
     private final int longest;
     private LongSupplier clock = () -> 0;
     private Failure failure;
     private int tooLong;
 
     /**
-     * Before a run.
+     * Creates a judge for one run.
      *
-     * @param longest bytes of a command that members take.
-     * @param lines   gets what happens, line by line; null if it is not wanted.
-     * @param faults  gets the number of each fault that happens.
-     * @param names   gets the name of each command and query that is sent.
+     * @param longest the maximum command length that members accept.
+     * @param lines   receives the trace, line by line; may be null.
+     * @param faults  receives the number of each injected fault.
+     * @param names   receives the name of each command and query that is sent.
      */
     Judge(
         final Supplier<M> machines,
@@ -84,7 +84,9 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return new Hosted<>(memberId, machines.get(), this);
     }
 
-    /** What must come of the next command or timer of a member whose machine has had {@code index} of them. */
+    /**
+     * The expected outcome of the next event at a member whose state machine has already applied {@code index} events.
+     */
     Outcome expected(final int memberId, final int index, final Event event)
     {
         if (event.isRestored() && (index == reference.size() || !event.isSame(reference.event(index))))
@@ -120,7 +122,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         }
     }
 
-    /** A leader puts this into the log in the place of a command that there is no room for. */
+    /** A leader writes this marker to the log instead of a command that exceeds the state machine's limit. */
     void onRefusal(final ByteBuffer refusal)
     {
         clients.onRefusal(refusal);
@@ -134,7 +136,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         }
     }
 
-    /** In words: which command or timer. */
+    /** Describes a command, timer or restore for a failure report. */
     String describe(final Event event, final int index)
     {
         if (event.isRestored())
@@ -149,7 +151,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return (name == null ? "a command" : clients.describe(name)) + ", sequence " + event.sequence();
     }
 
-    /** Whatever is thrown now may be caught by the code under test, so it is kept. */
+    /** Records the first failure, because the code under test might catch it when it is thrown. */
     Failure fail(final int memberId, final String where, final Throwable thrown)
     {
         if (failure == null)
@@ -163,7 +165,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return failure;
     }
 
-    /** What a run has ended with. */
+    /** Returns the failure that ended the run: the recorded one, or else one made from the exception. */
     Failure failureOf(final Throwable thrown)
     {
         if (failure != null || thrown instanceof Failure)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/** A program has sent more than the members of this run take: they have small logs, so that these are truncated. */
+/** A program has sent a command that is too long for this run, whose logs are small so that they get truncated. */
 final class LongCommand extends Error
 {
     private static final long serialVersionUID = 1L;

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What can be seen of a state machine after a command or timer.
+ * The observable behaviour of a state machine after a command or timer.
  *
  * @param answer   null if it gave none.
- * @param timers   those that it set, with their deadlines, and those that it cancelled, without one.
- * @param snapshot what it would write; null if it takes none, or was not asked.
+ * @param timers   the timers that it set, with their deadlines, and those that it cancelled.
+ * @param snapshot the snapshot that it would write; null if it takes none, or was not asked.
  */
 record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffer snapshot)
 {

@@ -21,10 +21,10 @@ import io.synod.simulator.SimProcess;
 /** The programs of a run, and what they share. */
 final class Programs
 {
-    /** Those that throw for others. */
+    /** Packages whose stack frames are skipped when locating a failure in the program. */
     private static final List<String> HELPERS = List.of("java.", "jdk.", "org.junit.", "org.opentest4j.",
         "org.assertj.", "org.hamcrest.", "io.synod.simulator.", "io.synod.client.", "io.synod.transport.");
-    /** Calls all that programs do. */
+    /** The class that calls all program code. Frames below it belong to the simulator. */
     private static final String CALLER = SimProcess.class.getName();
 
     private final List<Supplier<? extends Program>> programs;
@@ -49,7 +49,7 @@ final class Programs
             .start(new Host(number, process, lines, shared, restorePhase));
     }
 
-    /** What a program has failed with. The place belongs to it: a program may have many checks. */
+    /** Wraps a program's exception. The source line is part of its identity, because a program may have many checks. */
     static Failure failureOf(final Throwable thrown)
     {
         final Throwable reason =

@@ -14,7 +14,7 @@ record Reaction(ByteBuffer answer, RuntimeException thrown, Asking.Delay delay)
         return answer == null && thrown == null;
     }
 
-    /** Whoever asks is told only that there was an exception. */
+    /** Any two exceptions count as equal, because a client learns only that the query failed. */
     boolean isSame(final Reaction other)
     {
         return answer == null ? other.answer == null && isLater() == other.isLater() : answer.equals(other.answer);

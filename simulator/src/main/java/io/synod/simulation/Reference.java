@@ -11,15 +11,15 @@ import java.util.function.Supplier;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The commands in their order, and what the state machine makes of each: found out by instances beside the cluster,
- * with which those of the members are compared. There are two that get every command, and one that goes on behind
- * snapshots of the first.
+ * The commands in their order, with the expected outcome of each. The outcomes come from state machines outside the
+ * cluster, and the members are compared with them. Two instances apply every command, and a third is repeatedly
+ * restored from snapshots of the first.
  */
 final class Reference<M extends ReplicatedStateMachine>
 {
     /** Commands and timers between two snapshots. */
     private static final int SNAPSHOT_INTERVAL = 8;
-    /** Bytes of snapshots for each command, timer or query, so that large ones are looked at less often. */
+    /** The budget of snapshot bytes per command, timer or query, so that large snapshots are compared less often. */
     private static final int BYTES_LOOKED_AT = 1 << 12;
 
     /** A query to the state after {@code index} commands and timers. */
@@ -64,7 +64,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return outcomes.get(index);
     }
 
-    /** The reference as it was after {@code index} commands and timers: those that follow are lost. */
+    /** Returns a new reference with only the first {@code index} events, for a restore. */
     Reference<M> through(final int index)
     {
         final Reference<M> begun = new Reference<>(machines);
@@ -72,7 +72,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return begun;
     }
 
-    /** What can be seen of the state after {@code index} commands and timers. */
+    /** The observable state after {@code index} commands and timers. */
     Outcome state(final int index)
     {
         return index == 0 ? start : outcomes.get(index - 1);
@@ -158,7 +158,7 @@ final class Reference<M extends ReplicatedStateMachine>
         }
     }
 
-    /** Into a new instance, or into one that has another state. */
+    /** Restores the snapshot, either into a new instance or over an instance's existing state. */
     private void restore(final Outcome outcome)
     {
         restoredAt = events.size();
@@ -186,7 +186,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return last < 0 ? 0 : events.get(last).sequence();
     }
 
-    /** Where the log is before a command or timer. */
+    /** Describes the position in the log after {@code index} events. */
     String behind(final int index)
     {
         final long sequence = sequenceAt(index);

@@ -8,7 +8,7 @@ import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.NamedLogs;
 
-/** The surroundings of one life of a replica in a {@link LogsSimulation}. */
+/** The context of a replica in a {@link LogsSimulation}, from one start to the next crash. */
 abstract class ReplicaContext implements MachineContext
 {
     final VirtualProcess process;

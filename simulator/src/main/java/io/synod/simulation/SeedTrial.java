@@ -18,12 +18,12 @@ import io.synod.simulator.MachineRun;
 import io.synod.simulator.MachineSettings;
 import io.synod.simulator.Shrinker;
 
-/** The run of one seed; if it fails, more runs of it that leave out what does not matter. */
+/** Runs one seed. If it fails, reruns it without the faults and commands that do not contribute to the failure. */
 final class SeedTrial<M extends ReplicatedStateMachine>
 {
     private static final int MAX_RUNS = 300;
     private static final int MAX_LINES = 40;
-    /** Bytes of the commands of programs, until a longer one comes. */
+    /** The initial limit on the length of programs' commands. It is raised when a longer one is sent. */
     private static final int FIRST_LONGEST = 256;
 
     private final long seed;
@@ -32,9 +32,9 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     private final List<Invariant<M>> invariants;
     private final Workload workload;
     private final List<Integer> faults;
-    /** What happened in the last run: faults have the first numbers, and commands follow. */
+    /** The numbers of the faults and commands that occurred in the last run. Faults are numbered first. */
     private final Set<Integer> happened = new TreeSet<>();
-    /** Bytes of a command that members take. The log is small, so that it is truncated. */
+    /** The maximum command length. It is kept low, so that the log is small and gets truncated. */
     private int longest;
     private Failure failure;
 
@@ -119,7 +119,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
     }
 
-    /** What programs ask is not drawn, so it cannot be left out. */
+    /** Programs' requests are not drawn in advance, so they cannot be left out. */
     private void onAsked(final Workload asked, final Name name)
     {
         if (asked.programOf(name.client()) <= 0)
@@ -132,7 +132,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     List<String> kindsOfFaults()
     {
         final Set<Integer> counted = new TreeSet<>();
-        // What begins with a fault, as a cut link that is mended, has its number.
+        // Follow-up events, such as the healing of a cut link, share the fault's number. Count them once.
         return plan(workload).faults().stream()
             .filter(fault -> happened.contains(faults.indexOf(fault.number())) && counted.add(fault.number()))
             .map(fault -> fault.kind().name()).toList();
@@ -145,8 +145,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Finds out what is enough for the failure, and returns an error that says all that is known. {@code lines} gets
-     * the steps that lead to it, unless null.
+     * Shrinks the failure, and returns an error with the full report. {@code lines} receives the steps that lead to the
+     * failure, unless it is null.
      */
     AssertionError explain(final Consumer<String> lines)
     {

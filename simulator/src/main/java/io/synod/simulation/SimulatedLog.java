@@ -13,7 +13,7 @@ import io.synod.failure.Reason;
 /** A log of a {@link LogsSimulation}, with consensus or without. */
 abstract class SimulatedLog
 {
-    /** One process's way to the log. */
+    /** One process's connection to the log. */
     interface Inlet
     {
         void receiveAfter(long delayNs, VirtualRequest request);

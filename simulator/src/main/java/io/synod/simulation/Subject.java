@@ -18,7 +18,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
     static final long CANCELLED = Long.MIN_VALUE;
 
     final M machine;
-    /** Where timers are really set; null if nowhere. */
+    /** The real timers of a member; null for a reference instance. */
     private final ReplicatedStateMachine.Timers timers;
     private Map<Long, Long> changedTimers = new TreeMap<>();
     private ByteBuffer answer;
@@ -63,7 +63,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         return new Outcome(answer, changedTimers, machine.digest(), withSnapshot ? snapshot() : null);
     }
 
-    /** Members ask this, and the instances that they are compared with do not: it shows if that changes anything. */
+    /** Only members call {@code isShort}, so any side effect of it shows as a difference from the reference. */
     private void askWhetherShort(final Event event)
     {
         try
@@ -76,13 +76,13 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         }
     }
 
-    /** What can be seen of the state now. */
+    /** The observable state now. */
     Outcome state(final boolean withSnapshot)
     {
         return new Outcome(null, Map.of(), machine.digest(), withSnapshot ? snapshot() : null);
     }
 
-    /** Asks a query. Without an answer of the machine it is empty, unless the machine wants to answer later. */
+    /** Runs a query. If the state machine neither answers nor defers, the answer is empty. */
     Reaction ask(final ReplicatedStateMachine.Query query)
     {
         final Asking asking = new Asking(query, timers != null);

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Bytes and times in words. */
+/** Formats bytes and times for failure reports. */
 final class Texts
 {
     private static final int MAX_BYTES = 32;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A decided entry of a {@link VirtualLog}, with what the first replica that applied it made of it. */
+/** A decided entry of a {@link VirtualLog}, with the results of the first replica that applied it. */
 final class VirtualEntry
 {
     /** Null if the entry only advances time, or marks a restore. */

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 import io.synod.simulator.EventQueue;
 
-/** The time, the chance and the verdict of one run of a {@link LogsSimulation}. */
+/** The virtual time, randomness and outcome of one run of a {@link LogsSimulation}. */
 final class VirtualWorld
 {
     static final long MS = 1_000_000L;

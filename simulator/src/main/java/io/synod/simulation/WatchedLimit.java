@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.StateLimit;
 
-/** The limit of a machine. What it puts into the log in the place of commands is told. */
+/** Wraps a state machine's limit, and reports the markers with which it replaces refused commands. */
 record WatchedLimit(StateLimit limit, Consumer<ByteBuffer> refusals) implements StateLimit
 {
     @Override

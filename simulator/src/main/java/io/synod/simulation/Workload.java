@@ -31,9 +31,7 @@ record Workload(
             .mapToInt(asked -> asked.length).max().orElse(0);
     }
 
-    /**
-     * The same without some of them, which are null then. They are counted from 0, the queries behind the commands.
-     */
+    /** Returns a copy in which omitted requests are null. Requests are numbered from 0, commands before queries. */
     Workload keep(final IntPredicate isKept)
     {
         final int[] next = {0};
@@ -59,7 +57,7 @@ record Workload(
             .sum() + name.number() - 1;
     }
 
-    /** The program that a client runs, from 1; less for other clients. */
+    /** The number of the program that a client runs, from 1; 0 or less if the client runs no program. */
     int programOf(final int client)
     {
         return client - commands.size() - queries.size();

@@ -14,8 +14,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
- * An application that appends to one log of {@link WholeNodes}, while two operators alter it. Each operator counts its
- * alterations in a property, which shows one that is lost or undone.
+ * An application that appends to one log of {@link WholeNodes} while two operators alter it. Each operator counts its
+ * alterations in a log property, so a lost or reverted alteration is detected.
  */
 final class AlteringUser
 {

@@ -8,8 +8,8 @@ import io.synod.Consistency;
 import io.synod.annotation.Internal;
 
 /**
- * What a {@link MachineRun} hosts, and who watches it: gives each member its state machine and each process its
- * program, and hears what members and clients do. Whatever it throws ends the run.
+ * The application under test in a {@link MachineRun}. It supplies each member's state machine and each process's
+ * program, and observes members and clients. Any exception that it throws ends the run.
  */
 @Internal
 public interface Application extends ClientListener, MachineSource
@@ -17,15 +17,13 @@ public interface Application extends ClientListener, MachineSource
     /** Called before the first member starts. The phase is odd between a backup and the restore from it. */
     default void restores(final IntSupplier phase)
     {
-        // Few want to know.
+        // Most applications ignore restores.
     }
 
-    /** Something is about to fail, or to be whole again. */
+    /** A fault is about to be injected or healed. */
     void onFault(Fault fault);
 
-    /**
-     * Called after each event: what was caught meanwhile is thrown here.
-     */
+    /** Called after each event, to throw any failure that was recorded during the event. */
     void check();
 
     /** A client sends its next command. */
@@ -34,7 +32,7 @@ public interface Application extends ClientListener, MachineSource
     /** A client sends its next query. */
     void onQuery(int client, int number, byte[] query, Consistency consistency);
 
-    /** The last command that any client knows to be in the log; 0 if there is none. */
+    /** The sequence of the last command that any client knows to be in the log; 0 if there is none. */
     long lastKnown();
 
     /**
@@ -44,10 +42,10 @@ public interface Application extends ClientListener, MachineSource
      */
     CompletableFuture<?> startProgram(int client, SimProcess process) throws Exception;
 
-    /** Something has happened to a process. The event is in words that follow the name of the client. */
+    /** Reports an event in a process. The text is a phrase that follows the client's name in the report. */
     void onProcess(int client, String event);
 
-    /** A program has failed. Must throw nothing: that may be caught by the program. */
+    /** A program has failed. Must not throw, because the program could catch the exception. */
     void onProgramFailed(int client, Throwable thrown);
 
     /** A program should have ended, and has not. */

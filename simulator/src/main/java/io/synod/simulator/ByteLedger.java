@@ -31,7 +31,7 @@ final class ByteLedger
     private static final int BLOCK = FrameHeaderDecoder.ENCODED_LENGTH;
     private static final int VERSION = FrameHeaderDecoder.SCHEMA_VERSION;
 
-    /** What carries an entry: the stream of a ballot, or with {@link Ballot#NONE} a fetch, in one life. */
+    /** How an entry is sent during one life of the member: a ballot's stream, or a fetch if {@link Ballot#NONE}. */
     private record Channel(int life, long ballot)
     {
     }
@@ -135,7 +135,7 @@ final class ByteLedger
         bytes -= copies.get(copy.slot).remove(copy) ? copy.length : 0;
     }
 
-    /** A member has started or died. What it has queued has not used the link. */
+    /** A peer has started or died. Copies that it had queued but not delivered do not count. */
     void onStreamLost(final int from, final long nowNs)
     {
         queuedHeartbeats.getOrDefault(from, new ArrayDeque<>()).clear();

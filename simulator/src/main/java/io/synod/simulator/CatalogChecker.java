@@ -14,7 +14,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
 
-/** Knows the truth about every log of a {@link WholeNodes} run, and checks the rules of {@code catalog.md}. */
+/** Tracks the true state of every log in a {@link WholeNodes} run, and checks the rules of {@code catalog.md}. */
 final class CatalogChecker
 {
     /** What has been decided in one log. */

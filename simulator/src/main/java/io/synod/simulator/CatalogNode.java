@@ -41,7 +41,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private NodeReadiness readiness;
     private LogClient client;
     private CatalogMachine machine;
-    /** The logs that were already in use when this process started. */
+    /** Stops the node for good, and loses its disk. */
     private List<Integer> formedAtStart = List.of();
     private boolean isInUse;
     private boolean isCatalogChanged;

@@ -19,8 +19,8 @@ final class CatalogOperator
 {
     private static final long STEP_NS = 50_000_000L;
     /**
-     * Until a lost disk is noticed, a removal can leave two voters of which one is that disk. That is the same as
-     * losing it right after the removal, which no log survives.
+     * How long the operator takes to notice a lost disk. A removal during this time could leave two voters, one of them
+     * on the lost disk. That equals losing the disk right after the removal, which no log survives.
      */
     private static final long NOTICE_NS = 1_000_000_000L;
 
@@ -132,7 +132,7 @@ final class CatalogOperator
         onLoss(node);
     }
 
-    /** Takes most replicas of one log. Some are spoiled, and others return when their nodes restart. */
+    /** Takes down most replicas of one log. Some are lost or damaged, and others return when their nodes restart. */
     void wreck()
     {
         final List<CatalogEntry> logs = whole.checker.entries.values().stream()

@@ -47,7 +47,7 @@ final class CatalogReplica
     /** What the files of a failed replica hold; null if they cannot be read. */
     private Remains remains;
 
-    /** The decided commands of a replica. Unlike real files, they leave out the entries that are only accepted. */
+    /** The decided commands of a replica. Unlike real files, this omits entries that are accepted but undecided. */
     record Remains(Salvage.Contents contents, DirectBuffer backup, long lastSlot, SimCluster log)
     {
     }
@@ -61,7 +61,7 @@ final class CatalogReplica
         digest = SimBirth.digestOf(nodeId, incarnation);
     }
 
-    /** Opens the directory with a plan. A replica that runs is restarted. */
+    /** Opens the directory to found or join the log. A running replica is restarted. */
     void open(final CatalogEntry newEntry, final long newFounders)
     {
         entry = newEntry;
@@ -271,7 +271,7 @@ final class CatalogReplica
         return new Roll(group.epoch(), group.voters(), group.membership().learners());
     }
 
-    /** What a leader does with an order for an epoch. A null order proposes the same members again. */
+    /** Applies a membership order if this replica leads in that epoch. A null order proposes the same members. */
     void change(final int epoch, final MemberOrder order)
     {
         if (leads())

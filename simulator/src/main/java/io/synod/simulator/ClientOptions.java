@@ -5,16 +5,16 @@ import io.synod.annotation.Internal;
 import io.synod.role.Timing;
 
 /**
- * What a seed draws for the clients.
+ * The client settings that are drawn from a seed.
  *
  * @param pauseNs          mean time between two commands of a client.
- * @param window           requests that a client leaves unanswered at once.
- * @param sessionTimeoutNs of silence, after which a session expires.
- * @param maxConnections   that a member takes.
+ * @param window           maximum number of requests in flight per client.
+ * @param sessionTimeoutNs idle time after which a session expires.
+ * @param maxConnections   maximum number of connections per member.
  * @param maxPartLength    bytes of an entry that are sent to a subscriber at once.
- * @param streamLength     frames that a stream holds.
- * @param spoilt           probability that a frame arrives with other bytes.
- * @param faults           how many strike clients and their links.
+ * @param streamLength     capacity of a stream, in frames.
+ * @param spoilt           probability that a frame is corrupted.
+ * @param faults           number of faults of clients and their links.
  */
 @Internal
 public record ClientOptions(
@@ -69,7 +69,7 @@ public record ClientOptions(
             0, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, 0, 0);
     }
 
-    /** The same clients, to which nothing happens. */
+    /** The same clients, without faults. */
     public ClientOptions withoutFaults()
     {
         return new ClientOptions(

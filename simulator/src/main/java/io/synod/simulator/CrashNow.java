@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** The machine dies inside a step: thrown by a port, caught by the member. */
+/** Simulates a crash in the middle of a step. Thrown by a journal, disk or network call; caught by the member. */
 final class CrashNow extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

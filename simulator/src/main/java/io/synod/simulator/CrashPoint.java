@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** Counts a member's calls of its ports, and makes the machine die at one of them. */
+/** Counts a member's journal, disk and network calls, and crashes the member at a chosen one. */
 final class CrashPoint
 {
     private static final int NEVER = Integer.MAX_VALUE;
 
     private int callsLeft = NEVER;
 
-    /** Dies at the n-th call from now, counted from 1. */
+    /** Crashes at the n-th call from now, counted from 1. */
     void arm(final int calls)
     {
         callsLeft = calls;

@@ -7,23 +7,23 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 
 /**
- * What a seed draws for the disks.
+ * The disk settings that are drawn from a seed.
  *
- * @param segmentLength bytes of a journal's file.
- * @param durability    of the journals: with {@code WRITTEN} only processes die, not machines.
- * @param rotten        members whose disks lose what was durable, as bits: few enough for the others to be a quorum.
- * @param rots          how often that happens.
- * @param keptLength    bytes of the log that are kept; {@code Long.MAX_VALUE} if it is never truncated.
+ * @param segmentLength    bytes per journal file.
+ * @param durability       of the journals. With {@code WRITTEN}, processes crash but machines never lose power.
+ * @param rotten           bit set of the members whose disks corrupt durable data. The others still form a quorum.
+ * @param rots             number of such corruptions.
+ * @param keptLength       bytes of the log that are retained; {@code Long.MAX_VALUE} if it is never truncated.
  * @param snapshotInterval bytes of the log between two snapshots.
- * @param heldLength bytes of the log that named subscriptions can hold.
- * @param size       bytes of each disk; {@code Long.MAX_VALUE} if it is full only now and then.
+ * @param heldLength       bytes of the log that named subscriptions can retain.
+ * @param size             bytes of each disk; {@code Long.MAX_VALUE} if only injected faults make it full.
  */
 @Internal
 public record DiskOptions(
     int segmentLength, Durability durability, long rotten, int rots, long keptLength, long snapshotInterval,
     long heldLength, long size)
 {
-    /** Disks that are full only now and then. */
+    /** Disks of unlimited size, which only injected faults make full. */
     public DiskOptions(
         final int segmentLength, final Durability durability, final long rotten, final int rots, final long keptLength,
         final long snapshotInterval, final long heldLength)
@@ -52,7 +52,7 @@ public record DiskOptions(
             random.chance(0.5) ? segmentLength * 2L : Long.MAX_VALUE);
     }
 
-    /** The same disks, none of them rotten. */
+    /** The same disks, without corruption. */
     public DiskOptions withoutRot()
     {
         return new DiskOptions(

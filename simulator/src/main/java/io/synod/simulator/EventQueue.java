@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 
 import io.synod.annotation.Internal;
 
-/** Virtual time: what is to happen next, happens next; things due at the same nanosecond in the order they were put. */
+/** Runs events in virtual time. Events due at the same nanosecond run in the order in which they were scheduled. */
 @Internal
 public final class EventQueue
 {

@@ -15,8 +15,8 @@ import io.synod.replica.Replica;
 import io.synod.simulator.check.Violation;
 
 /**
- * Checks that a leader lets a session expire only if it has led for the timeout, and has heard nothing of the session
- * for so long since it knows it (V5); by its own clock.
+ * Checks rule V5: a leader expires a session only if, by its own clock, it has led for the whole session timeout and
+ * has seen no activity of the session for that long.
  */
 final class ExpiryWatch
 {
@@ -45,7 +45,7 @@ final class ExpiryWatch
         }
     }
 
-    /** A frame of a client was taken: a sign of life is one, whatever else was heard. */
+    /** The member has consumed a client frame. Only keep-alives are recorded as activity. */
     void onFrame(final DirectBuffer frame)
     {
         final int templateId = frame.getShort(ClientHeaderDecoder.templateIdEncodingOffset());

@@ -7,9 +7,9 @@ import io.synod.annotation.Internal;
  * One planned fault. The plan is drawn before the run, so that faults can be left out one by one when a failure is
  * shrunk.
  *
- * @param member whom it strikes; the first end of a link.
- * @param other  the other end of a link; else a further choice.
- * @param amount of time, or a fraction in millionths.
+ * @param member the affected member, or the first end of a link.
+ * @param other  the other end of a link, or a parameter whose meaning depends on the kind.
+ * @param amount a duration, or a fraction in millionths.
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
@@ -23,9 +23,9 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
      */
     public enum Kind
     {
-        /** The member dies and starts again after {@code amount}; how much unforced data is left is drawn then. */
+        /** The member crashes and restarts after {@code amount}. A random part of its unsynced data survives. */
         CRASH,
-        /** The member dies at its {@code other}-th call of a port from now. */
+        /** The member crashes at its {@code other}-th journal, disk or network call from now. */
         CRASH_INSIDE,
         /** All members die. */
         CRASH_ALL,
@@ -37,9 +37,9 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         CUT,
         /** The leader is cut off; all other links work. */
         CUT_LEADER,
-        /** All links change to a shape around the member; {@code other} says which. */
+        /** The network is partitioned around the member. {@code other} is one of the {@link Shapes}. */
         SHAPE,
-        /** Member and other hear each other again. */
+        /** The link between member and other is restored. */
         HEAL,
         /** All links work again. */
         HEAL_ALL,
@@ -47,13 +47,15 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         FLAP,
         /** The member's wall clock steps by {@code amount}. */
         CLOCK_STEP,
-        /** Forces take {@code amount} longer for a while. */
+        /** Each fsync takes {@code amount} longer for a while. */
         SLOW_DISK,
-        /** The next force fails: the member ends. */
+        /** The next fsync fails, which stops the member. */
         FAILING_DISK,
-        /** The disk is full for {@code amount} of time, which may last until the members are healed, or longer. */
+        /** The disk is full for the duration {@code amount}, which may extend beyond the fault phase. */
         FULL_DISK,
-        /** The member dies, and its disk has lost a durable record: its body, or, if {@code other} is 0, its header. */
+        /**
+         * The member crashes, and a durable record is corrupted: its header if {@code other} is 0, otherwise its body.
+         */
         ROT,
         /** A member is added, promoted, demoted, removed or replaced; {@code other} says which. */
         CHANGE_MEMBERS,
@@ -65,13 +67,16 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         EXPIRE,
         /** The link between the member and client {@code other} is cut for {@code amount}. */
         CLIENT_CUT,
-        /** What is under way on it is lost: on the streams that the upper half of {@code other} says. */
+        /**
+         * Frames in flight between the member and a client are lost. The upper half of {@code other} selects the
+         * streams.
+         */
         CLIENT_LOSS,
-        /** Client {@code other} stands still for {@code amount}. */
+        /** Client {@code other} is paused for {@code amount}. */
         CLIENT_PAUSE,
         /** Client {@code other} dies. */
         CLIENT_VANISH,
-        /** A backup is taken. After {@code amount} all members are gone, and new ones go on from it. */
+        /** A backup is taken. After {@code amount}, all members are replaced by new ones that are restored from it. */
         RESTORE
     }
 }

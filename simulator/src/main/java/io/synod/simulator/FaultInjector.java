@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import io.synod.protocol.BatchDescriptor;
 
-/** Makes planned faults happen. */
+/** Injects planned faults into a cluster. */
 record FaultInjector(SimCluster cluster)
 {
     void inject(final Fault fault)
@@ -33,7 +33,7 @@ record FaultInjector(SimCluster cluster)
         }
     }
 
-    /** An operator's order; one that a paused member takes up when the faults are over has come too late. */
+    /** Runs an operator's command, unless the member is paused until after the fault phase. */
     private void order(final SimMember member, final Runnable order)
     {
         member.input(() ->

@@ -50,8 +50,8 @@ public final class FaultPlan
     }
 
     /**
-     * Campaigns that nobody needs, of all members or again and again of the same one. At times it is cut off
-     * before it leads and campaigns once more: old promises are still on their way to it then, and new ones never come.
+     * Adds needless campaigns, either by random members or repeatedly by one. Sometimes the candidate is isolated
+     * before it wins and then campaigns again, so that old promises are still in flight while new ones never arrive.
      */
     private static void addCampaigns(final List<Fault> plan, final SimOptions options, final SimRandom random)
     {
@@ -117,8 +117,8 @@ public final class FaultPlan
     }
 
     /**
-     * One leader after the other is cut off with what it has not decided: values that compete for the same slots. At
-     * times a member that may lack them campaigns at once.
+     * Isolates successive leaders with their undecided entries, so that different values compete for the same slots.
+     * Sometimes a member that may lack these entries campaigns immediately.
      */
     private static void addLostLeaders(final List<Fault> plan, final SimOptions options)
     {
@@ -150,7 +150,7 @@ public final class FaultPlan
         }
     }
 
-    /** Disks that fill up and stay full: one, or one after the other. */
+    /** Adds faults that fill one or more disks permanently. */
     private static void addFullDisks(final List<Fault> plan, final SimOptions options)
     {
         final SimRandom random = new SimRandom(options.seed(), "fullDisks");

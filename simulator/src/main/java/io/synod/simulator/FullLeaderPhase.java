@@ -6,15 +6,15 @@ import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
 /**
- * What comes after the peace in some runs: the leader's disk fills up while entries are appended, and then that of the
- * next one, as long as enough members have room. Each time another one must take over.
+ * An optional phase after the fault-free period. The leader's disk fills up while entries are appended, and another
+ * member must take over. This repeats while enough members have free space.
  */
 final class FullLeaderPhase
 {
     private static final double CHANCE = 0.3;
-    /** Where the log is truncated a disk need never be full. */
+    /** Limits the attempt: if the log is truncated, the disk may never fill up. */
     private static final int MAX_ENTRIES = 1000;
-    /** For a file that may only be late, and for some tries to hand over. */
+    /** Allows for waiting on a segment file that might only be late, and for several handover attempts. */
     private static final int LEADER_TIMEOUTS_TO_HAND_OVER = 20;
 
     private final SimCluster cluster;
@@ -50,7 +50,7 @@ final class FullLeaderPhase
             .orElse(null);
     }
 
-    /** Whether the others can elect one of them, and decide, with the room that they have. */
+    /** Whether the other members that have free space can elect a leader and decide entries. */
     private boolean isDispensable(final SimMember leader)
     {
         final Membership membership = cluster.chosen.membership();

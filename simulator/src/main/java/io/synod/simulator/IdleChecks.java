@@ -45,7 +45,7 @@ final class IdleChecks
         return (long)(durationNs * options.maxClockRate());
     }
 
-    /** Clients that are there keep their sessions, although their logs sleep between keep-alives. */
+    /** Checks that live clients keep their sessions, although their logs sleep between keep-alives. */
     void keepSessions()
     {
         nodes.pass(SimRun.LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
@@ -125,7 +125,7 @@ final class IdleChecks
             .forEach(log -> log.membersOf(running).forEach(member -> checkDone(log, member, running)));
     }
 
-    /** Logs that have fallen asleep have no step for a while. */
+    /** Checks that the sleeping logs take no step during this time. */
     void keepSleeping(final long durationNs)
     {
         final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();

@@ -5,7 +5,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.simulator.check.Violation;
 
-/** Checks that a leader that reaches no quorum gives up, by its own clock, or clients would wait at it for ever. */
+/** Checks that a leader without a quorum steps down in time, by its own clock. Otherwise clients would hang. */
 final class LeaderWatch
 {
     private final int memberId;
@@ -30,7 +30,7 @@ final class LeaderWatch
             withoutQuorumSinceNs, localNs);
     }
 
-    /** It cannot give up while it stands still, and may not have noticed yet that it should. */
+    /** Restarts the timer, because a paused leader can neither notice the loss of its quorum nor step down. */
     void onPause()
     {
         withoutQuorumSinceNs = Long.MAX_VALUE;

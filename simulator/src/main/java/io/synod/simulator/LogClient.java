@@ -79,7 +79,7 @@ public final class LogClient
         });
     }
 
-    /** Ends this client without a word to the members. */
+    /** Stops this client without notifying the members. */
     public void vanish()
     {
         if (links != null)

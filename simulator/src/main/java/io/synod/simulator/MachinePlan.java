@@ -17,12 +17,12 @@ import io.synod.role.Limits;
 import io.synod.role.Timing;
 
 /**
- * What is to happen in a run with hosted state machines.
+ * The plan of a run with hosted state machines.
  *
- * @param seed     decides all that the other fields leave open.
- * @param longest  bytes of a command or query, including those that are left out.
- * @param commands of each client that submits, in order; null for one that is left out.
- * @param queries  of each client that asks, in order; null for one that is left out.
+ * @param seed     determines everything that the other fields leave open.
+ * @param longest  length of the longest command or query, including omitted ones.
+ * @param commands the commands of each submitting client, in order; null for an omitted one.
+ * @param queries  the queries of each querying client, in order; null for an omitted one.
  * @param programs number of clients that run a program.
  */
 @Internal
@@ -39,16 +39,16 @@ public record MachinePlan(
     private static final int STEP_FACTOR = 10;
     private static final int MAX_FAULTS = 8;
     private static final int MAX_PROGRAM_FAULTS = 4;
-    /** Of a program: one for each thing that it can ask of its log. */
+    /** Connections reserved for each program: one for each kind of request that its log offers. */
     private static final int CONNECTIONS = 3;
     private static final double MAX_RATE = 1.1;
-    /** Few, because programs may count on clocks that are not set again and again while they hold something. */
+    /** Kept low, because programs may assume that clocks do not jump repeatedly while they hold a lease. */
     private static final int MAX_CLOCK_STEPS = 2;
     private static final int MAX_DEPOSED = 8;
     private static final int MAX_RESTORES = 2;
     private static final long CLOCK_STEP_NS = 4_000 * MS;
 
-    /** The run as the simulator knows it. */
+    /** The simulator's options for this run. */
     SimOptions options()
     {
         final SimRandom random = new SimRandom(seed, "machines");
@@ -81,7 +81,7 @@ public record MachinePlan(
             new ClientOptions(0, heartbeatNs / 4, 0, 0, 4 * timing.leaderTimeoutNs(), 4 * clients + 4, 64, 64, 0,
                 hasFaults ? 1 : 0),
             0,
-            // Of these there are some among the faults. Leases are taken only if there are.
+            // Nonzero because the fault plan has link changes. Leader leases are enabled only in that case.
             hasFaults ? 1 : 0,
             0,
             0,
@@ -93,8 +93,8 @@ public record MachinePlan(
     }
 
     /**
-     * For how long things fail. Programs may take their time, and whatever they do is to meet faults. If they end
-     * early, the run does so too.
+     * Multiplies the length of the fault phase, so that slow programs meet faults throughout. If the programs finish
+     * early, so does the run.
      */
     private int length()
     {
@@ -122,7 +122,7 @@ public record MachinePlan(
         return faults;
     }
 
-    /** Programs that hold something for a time are tested by pauses of all lengths. */
+    /** Adds client crashes and pauses of all lengths, to test programs that hold leases. */
     private void addForPrograms(final List<Fault> faults, final int before, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "programFaults");
@@ -137,7 +137,7 @@ public record MachinePlan(
         }
     }
 
-    /** Programs that hold something for a time are tested by clocks that go ahead, too. */
+    /** Adds forward clock jumps, to test programs that hold leases. */
     private void addClockSteps(final List<Fault> faults, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "clockSteps");
@@ -150,7 +150,7 @@ public record MachinePlan(
         }
     }
 
-    /** A leader is asked that was replaced a moment ago, and hears of it before its client turns to another member. */
+    /** Makes queries reach a leader that has just been deposed, and that learns this before its client fails over. */
     private void addDeposedLeaders(final List<Fault> faults, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "deposedLeaders");
@@ -165,7 +165,7 @@ public record MachinePlan(
             faults.add(new Fault(number, timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
             faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, next, 0, 0));
             faults.add(new Fault(number, timeNs + whileNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
-            // Else the new leader tells those that ask as soon as those that write.
+            // Otherwise querying clients would find the new leader as soon as writing clients do.
             for (int asker = 0; asker < queries.size(); asker++)
             {
                 faults.add(
@@ -208,7 +208,7 @@ public record MachinePlan(
         }
         else if (dice < 65)
         {
-            // Alone, or cut off from one other.
+            // Isolate the member, or cut its link to one peer.
             faults.add(dice < 57 ? new Fault(number, timeNs, Fault.Kind.SHAPE, member, Shapes.ISOLATE, 0) :
                 new Fault(number, timeNs, Fault.Kind.CUT, member, other, 0));
             faults.add(new Fault(number, timeNs + whileNs, Fault.Kind.HEAL_ALL, member, 0, 0));
@@ -218,7 +218,7 @@ public record MachinePlan(
             final Fault.Kind kind = dice < 73 ? Fault.Kind.PAUSE : dice < 77 ? Fault.Kind.HAND_OVER :
                 dice < 80 ? Fault.Kind.CLOCK_STEP : dice < 83 ? Fault.Kind.EXPIRE : dice < 89 ? Fault.Kind.CLIENT_CUT :
                 dice < 93 ? Fault.Kind.CLIENT_LOSS : dice < 97 ? Fault.Kind.CLIENT_PAUSE : Fault.Kind.CLIENT_VANISH;
-            // Programs hold things for seconds: a clock that jumps by less does them no harm.
+            // Programs hold leases for seconds, so a smaller clock jump would not affect them.
             final long amountNs = kind == Fault.Kind.CLOCK_STEP && programs > 0 ? STEP_FACTOR * whileNs : whileNs;
             faults.add(new Fault(number, timeNs, kind, member, kind == Fault.Kind.HAND_OVER ? other : any, amountNs));
         }

@@ -9,8 +9,9 @@ import io.synod.annotation.Internal;
 import io.synod.simulator.check.Violation;
 
 /**
- * One run of a cluster whose members host state machines. Clients submit and ask while members and links fail. Then all
- * is healed: every client must get its answers, every program end, and every member apply the whole log.
+ * One run of a cluster whose members host state machines. Clients send commands and queries while members and links
+ * fail. Then all faults are healed: every client must get its answers, every program must finish, and every member must
+ * apply the whole log.
  */
 @Internal
 public final class MachineRun
@@ -57,7 +58,7 @@ public final class MachineRun
     /**
      * Runs to the end.
      *
-     * @throws Violation if Synod breaks a rule of its own; anything that the application throws comes out as it is.
+     * @throws Violation if Synod breaks one of its own rules. Exceptions from the application propagate unchanged.
      */
     public void run()
     {
@@ -93,7 +94,7 @@ public final class MachineRun
         return users.stream().allMatch(SimUser::isAtEnd) && programs.stream().allMatch(SimProgram::isAtEnd);
     }
 
-    /** Programs that all wait for nothing will not end later either. */
+    /** Reports unfinished programs if they are overdue, or if all are idle and so can never finish. */
     private void checkPrograms(final boolean isOverdue)
     {
         final List<SimProgram> running = programs.stream().filter(program -> !program.isAtEnd()).toList();

@@ -4,8 +4,8 @@ package io.synod.simulator;
 import io.synod.annotation.Internal;
 
 /**
- * What holds for all runs with the same hosted state machine. Steady clocks are never set. With any consistency, some
- * queries may be answered from a state that is behind. Restores are from backups.
+ * The settings shared by all runs of one hosted state machine. {@code hasSteadyClocks} disables clock jumps,
+ * {@code hasAnyConsistency} allows stale queries, and {@code hasRestores} adds restores from backups.
  */
 @Internal
 public record MachineSettings(

@@ -4,7 +4,7 @@ package io.synod.simulator;
 import io.synod.ReplicatedStateMachine;
 import io.synod.annotation.Internal;
 
-/** Gives each life of a member its state machine. */
+/** Creates a state machine each time that a member starts. */
 @Internal
 public interface MachineSource
 {

@@ -28,14 +28,14 @@ public final class ManyLogsRun
     private final IdleChecks checks;
     private final long everybody;
 
-    /** Null if nobody alters the retention. */
+    /** Null if the retention is not altered in this run. */
     private final RetentionSteps retention;
 
     private ManyLogsRun(final long seed, final boolean isAltering, final Consumer<String> lines)
     {
         options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
-        // Rot is placed by the journal's own durable position, which the write-ahead file leaves behind.
+        // Corruption is placed by the journal's own durable position, which lags with a write-ahead file.
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
         nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
@@ -55,7 +55,7 @@ public final class ManyLogsRun
         retention = isAltering ? new RetentionSteps(options, nodes) : null;
     }
 
-    /** The clients must expect a truncated log, and {@link Rot} knows only files of full length. */
+    /** Enables truncation, so that clients expect it. Disables {@link Rot}, which needs files of full length. */
     private static SimOptions truncating(final SimOptions drawn)
     {
         final DiskOptions disks = drawn.disks();
@@ -195,7 +195,7 @@ public final class ManyLogsRun
             case 4 -> checks.keepLeaders(() -> revokeMany(member.memberId, random.pick(1, BURST)));
             default ->
             {
-                // Too short for a timeout, unless the node mistakes its own pause for a silence.
+                // All nodes pause together. This must cause no election: no node may blame its peers for its own pause.
                 checks.keepLeaders(() -> nodes.all.forEach(each -> each.pause(3 * options.timing().leaderTimeoutNs())));
             }
         }
@@ -214,7 +214,7 @@ public final class ManyLogsRun
         nodes.network.healAll();
     }
 
-    /** More revocations than a pulse names, as when many logs are dropped at once, put all logs in doubt. */
+    /** Revokes more logs than one pulse can list, as dropping many logs at once does. That puts all logs in doubt. */
     private void revokeMany(final int memberId, final int count)
     {
         nodes.logs.stream().map(log -> log.member(memberId)).filter(SimMember::isAlive).findFirst().ifPresent(member ->

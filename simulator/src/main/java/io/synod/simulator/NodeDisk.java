@@ -122,7 +122,7 @@ final class NodeDisk extends SimPart
         journals.stream().filter(SimDisk::isForcing).forEach(SimDisk::onSynced);
     }
 
-    /** The node's process dies. By chance its machine does too, and the journals must then lose their power. */
+    /** Crashes the node's process. Sometimes the machine loses power too, which then applies to all its journals. */
     void crash()
     {
         syncs++;

@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import io.synod.protocol.MemberSet;
 
-/** A client's links to one log of {@link WholeNodes}. If the client runs on a node, they fail with that node's. */
+/** A client's links to one log of {@link WholeNodes}. If the client runs on a node, it shares that node's cuts. */
 final class NodeLinks
 {
     final SimLinks all;

@@ -8,7 +8,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
-/** What comes after the peace in some runs: members that stand still, and nothing else that is wrong. */
+/** Optional phases after the fault-free period, in which members are paused. */
 final class PausePhases
 {
     private static final int STANDSTILLS = 4;
@@ -27,7 +27,7 @@ final class PausePhases
         timeoutNs = cluster.options.timing().leaderTimeoutNs();
     }
 
-    /** The machine that all members run on stands still, some times: nobody takes that for the silence of others. */
+    /** Pauses all members together several times. No member may mistake that for a failure of its peers. */
     void standStill()
     {
         if (leaders() == 0 || !random.chance(CHANCE))
@@ -49,7 +49,7 @@ final class PausePhases
         }
     }
 
-    /** The leader dies where all members stand still most of the time: they miss it all the same. */
+    /** Kills the leader while all members are paused most of the time. They must still detect the failure. */
     void limp()
     {
         final Membership membership = cluster.chosen.membership();
@@ -70,7 +70,7 @@ final class PausePhases
         }
     }
 
-    /** Stands still until then, but for a duty cycle now and then. */
+    /** Keeps a member paused until the limit, except for an occasional duty cycle. */
     private void limp(final SimMember member, final long limitNs)
     {
         if (cluster.events.nowNs() >= limitNs)

@@ -14,8 +14,8 @@ import io.synod.annotation.Internal;
 import io.synod.testkit.JavaProcess;
 
 /**
- * Runs seeds a second time in another process that interprets every bytecode, and compares the traces: a run that
- * depends on anything but its seed - identity hashes, timing, what the compiler made of it - shows here.
+ * Runs seeds again in a separate JVM without JIT compilation, and compares the traces. This detects runs that depend on
+ * anything but their seed, such as identity hashes, timing or compiler optimizations.
  */
 @Internal
 public final class Replays
@@ -24,7 +24,7 @@ public final class Replays
     {
     }
 
-    /** The other process: prints seed and digest of each seed it is given. */
+    /** The entry point of the second JVM. Prints each given seed with the digest of its trace. */
     public static void main(final String[] args)
     {
         for (final String arg : args)

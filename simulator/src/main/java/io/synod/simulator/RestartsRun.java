@@ -85,7 +85,7 @@ public final class RestartsRun
         nodes.get(random.between(0, nodes.size() - 1)).stall(true, random.exponential(SECOND_NS / 2));
     }
 
-    /** R2, and then R1. Every probe is asked each time, because each keeps a state. */
+    /** Waits until all nodes are ready (R2), then checks R1. Calls every probe each time, because probes have state. */
     private void awaitReadiness()
     {
         final long limitNs = whole.events.nowNs() + PATIENCE_NS;

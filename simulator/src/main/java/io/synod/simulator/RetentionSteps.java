@@ -118,7 +118,7 @@ final class RetentionSteps
         }
     }
 
-    /** Whether the cap needs the files before the first one to be gone, whatever slots had their bodies there. */
+    /** Whether the size cap justifies the removal of all files before the first one, whatever slots they held. */
     static boolean isCutToCap(final Limits limits, final MappedJournal journal)
     {
         return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();

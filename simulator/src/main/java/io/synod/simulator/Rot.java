@@ -9,15 +9,15 @@ import io.synod.journal.memory.BlockStorage;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
 
-/** Damages records on a disk where the journal can know that they were durable. */
+/** Corrupts records on a disk, but only those that the journal can prove to have been durable. */
 record Rot(BlockStorage storage, int segmentLength, SimRandom random)
 {
     private static final int RECENT_RECORDS = 8;
     private static final int MARK_COPY_LENGTH = 512;
-    /** From this one on a mark says where the journal begins. */
+    /** The first format in which the mark file records where the journal begins. */
     private static final int TRUNCATED_FORMAT = 2;
 
-    /** How far the last durable record knows the journal to be durable: what is damaged behind that looks torn. */
+    /** The durable position stored in the last durable record. Damage after that position looks like a torn write. */
     long durableMark(final LongArrayList ends, final MemoryJournal memory, final int durableRecords)
     {
         if (durableRecords == 0)
@@ -28,14 +28,14 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         return RecordDescriptor.durablePosition(storage.bytes(nameOf(start)), offsetOf(start));
     }
 
-    /** Whether the disk has the record without a body that ends at a position. */
+    /** Whether the header-only record that ends at this position has been synced to disk. */
     boolean isForced(final long end)
     {
         final long start = end - RecordDescriptor.HEADER_LENGTH;
         return storage.isForced(nameOf(start), offsetOf(start), RecordDescriptor.HEADER_LENGTH);
     }
 
-    /** Nothing of a segment is on the disk from a record on. */
+    /** Zeroes a segment from this record to its end. */
     void loseFrom(final LongArrayList ends, final MemoryJournal memory, final int record)
     {
         final long position = startOf(ends, memory, record);
@@ -46,7 +46,10 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         }
     }
 
-    /** Damages a record that ends before a position; true if its header is gone, so that the member must not go on. */
+    /**
+     * Corrupts a record that ends at or before {@code durableMark}. Returns true if its header is destroyed, in which
+     * case the member must refuse to start.
+     */
     boolean strike(
         final LongArrayList ends, final MemoryJournal memory, final long durableMark, final boolean isHeader)
     {
@@ -64,7 +67,7 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         {
             return false;
         }
-        // What was durable last is what the others may not hold yet: there a damage matters most.
+        // Prefer recent records: peers may not have them yet, so damage matters most there.
         final int first = random.chance(0.5) ? Math.max(oldest, records - RECENT_RECORDS) : oldest;
         final int record = random.between(first, records - 1);
         final long start = startOf(ends, memory, record);
@@ -81,7 +84,7 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         return false;
     }
 
-    /** A bit turns over, the record never reached the disk, or what belongs elsewhere was written over it. */
+    /** Destroys a header by a bit flip, a lost write or a misdirected write. Returns false if nothing was changed. */
     private boolean loseHeader(final long start, final int length, final long otherStart)
     {
         final UnsafeBuffer bytes = storage.bytes(nameOf(start));
@@ -125,7 +128,7 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         return hasBody ? record.body().capacity() : 0;
     }
 
-    /** Whether a position was not truncated, by what the mark says: a file that is left may be one to be used again. */
+    /** Whether a position is untruncated, according to the mark file. A segment that still exists may await reuse. */
     private boolean isThere(final long position)
     {
         final UnsafeBuffer mark = storage.bytes("mark");

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 import io.synod.annotation.Internal;
 
-/** Runs seed after seed on some threads, each run in one of them, until a count or a deadline is reached. */
+/** Runs consecutive seeds on several threads, one thread per run, until a count or a deadline is reached. */
 @Internal
 public final class SeedRunner
 {
@@ -38,8 +38,8 @@ public final class SeedRunner
     }
 
     /**
-     * Returns when all is done. A single scenario runs all seeds that it allows; of several, each runs the seeds that
-     * it takes. The listener is told of each run, by one thread at a time, in no order of seeds.
+     * Blocks until all runs have finished. A single scenario runs every seed that it allows; with several, each runs
+     * the seeds that it takes. The listener is called for each run, by one thread at a time, in any order.
      */
     public SimTotals run(final List<Scenario> scenarios, final BiConsumer<Scenario, SimReport> listener)
     {

@@ -4,7 +4,7 @@ package io.synod.simulator;
 import io.synod.annotation.Internal;
 
 /**
- * Shapes of partitions, with the member that they are about as number 0. Chain, star and constrained are the partial
+ * Shapes of network partitions. The member at the centre has number 0. Chain, star and constrained are the partial
  * partitions of Ng, Haridi, Carbone: "Omni-Paxos", EuroSys 2023, section 2.
  */
 @Internal
@@ -22,7 +22,7 @@ public final class Shapes
     public static final int CHAIN = 4;
     /** All hear number 0 only: any other leader loses its quorum. */
     public static final int STAR = 5;
-    /** As the star, and the last one is gone altogether: constrained election. */
+    /** A star whose last member is completely isolated: the constrained election. */
     public static final int CONSTRAINED = 6;
     /** Number 0 hears all, and nobody hears it. */
     public static final int MUTE = 7;

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import io.synod.annotation.Internal;
 
 /**
- * Leaves out planned faults for as long as the same invariant breaks (Zeller, Hildebrandt: "Simplifying and Isolating
- * Failure-Inducing Input", 2002). What is left is the schedule that a person should look at.
+ * Removes planned faults while the same invariant still breaks (Zeller, Hildebrandt: "Simplifying and Isolating
+ * Failure-Inducing Input", 2002). The result is a minimal schedule for debugging.
  */
 @Internal
 public final class Shrinker
@@ -41,8 +41,8 @@ public final class Shrinker
     }
 
     /**
-     * Shrinks any numbers that fail together, in up to {@code maxRuns} tries. Returns some that are enough, in their
-     * original order; unless the tries ran out, none of them can be left out.
+     * Shrinks a set of numbers that fails, in up to {@code maxRuns} attempts. Returns a failing subset in the original
+     * order. Unless the attempts ran out, removing any one of its numbers makes the failure disappear.
      */
     public static List<Integer> shrink(
         final List<Integer> all, final int maxRuns, final Predicate<Set<Integer>> stillFails)

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.synod.Consistency;
 
-/** A client that asks a hosted state machine, one query after the other. */
+/** A client that queries a hosted state machine, one query at a time. */
 final class SimAsker extends SimUser
 {
     private final List<byte[]> queries;
@@ -13,8 +13,8 @@ final class SimAsker extends SimUser
     private int asked;
 
     /**
-     * A client that begins soon, and sends the queries in order; null stands for one that is left out. With any
-     * consistency, some may be answered from a state that is behind.
+     * Creates a client that sends the queries in order, skipping null ones. With {@code hasAnyConsistency}, some
+     * queries allow stale answers.
      */
     SimAsker(
         final int client,

@@ -11,12 +11,12 @@ import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
 
 /**
- * Who the member of a machine is. One that has lost its disk is another one with the same id.
+ * The identity and initial state of a member. After a disk loss, the same id gets a new identity.
  *
- * @param incarnation 0 for the first one.
- * @param description of the membership that its log begins with.
- * @param fromSlot    the slot whose entry made that membership; {@link Slot#NONE} if none did.
- * @param backup      what its log begins with; null if it begins empty.
+ * @param incarnation 0 for the first member with this id.
+ * @param description the encoded membership with which its log begins.
+ * @param fromSlot    the slot of the entry that established that membership; {@link Slot#NONE} if there is none.
+ * @param backup      the backup that it is restored from; null if it starts empty.
  */
 record SimBirth(int memberId, int incarnation, DirectBuffer description, long fromSlot, DirectBuffer backup)
 {
@@ -27,7 +27,7 @@ record SimBirth(int memberId, int incarnation, DirectBuffer description, long fr
         return new SimBirth(memberId, 0, Memberships.describe(membership, Memberships.digests()), Slot.NONE, null);
     }
 
-    /** Takes the place of a node that has no replica of the log. It never starts. */
+    /** A placeholder for a node that has no replica of the log. It never starts. */
     static SimBirth absent(final int memberId)
     {
         return new SimBirth(memberId, 0, null, Slot.NONE, null);

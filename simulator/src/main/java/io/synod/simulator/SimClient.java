@@ -18,9 +18,9 @@ import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
 
 /**
- * A client that appends: the production core of one, polled now and then; a few requests at once. It closes its session
- * at times, stands still for longer than a session lives, or dies, and another comes. Every command carries a number
- * that no other has.
+ * An appending client: the production client core, polled at intervals, with a few requests in flight. It sometimes
+ * closes its session, pauses for longer than the session timeout, or crashes and is replaced. Every command carries a
+ * unique number.
  */
 final class SimClient extends SimPolled implements AckHandler
 {
@@ -67,7 +67,7 @@ final class SimClient extends SimPolled implements AckHandler
         isClosing = false;
     }
 
-    /** It dies, and what it waited for nobody waits for any more. Another client comes. */
+    /** Crashes the client, abandons its pending requests, and starts a new client. */
     @Override
     public void vanish()
     {
@@ -79,7 +79,7 @@ final class SimClient extends SimPolled implements AckHandler
         }
     }
 
-    /** What was acknowledged behind the backup is gone. */
+    /** Forgets the acknowledgements of commands appended after the backup, because a restore loses these commands. */
     void restore()
     {
         acknowledged.removeIf(done -> done[1] > clients.order.commandCount());

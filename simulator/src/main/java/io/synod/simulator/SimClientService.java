@@ -30,8 +30,8 @@ import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * A member's side of its clients: the ends of their links, and in each of its lives a service and a table of feeds,
- * worked as a node's duty cycle does.
+ * The client-facing side of a member: its ends of the client links, and a service and a feed table that are created at
+ * each start and driven as in a node's duty cycle.
  */
 final class SimClientService implements ResponseLinks, Feeds
 {
@@ -51,7 +51,7 @@ final class SimClientService implements ResponseLinks, Feeds
     private RequestAdapter requests;
     private final MachineSource application;
     private final SimRandom random;
-    /** In every fourth run almost every answer of a state machine is long, and cut into parts. */
+    /** The longest reply that is sent whole. In every fourth run, almost all replies are split into parts. */
     private final int maxWholeReply;
     private final boolean isNamedLog;
     /** Null without a state machine. */
@@ -60,8 +60,8 @@ final class SimClientService implements ResponseLinks, Feeds
     long requestBytes;
 
     /**
-     * A member that has not started yet. It hosts the state machine of the application, unless that is null.
-     * {@code wake} makes it do its work soon.
+     * Creates the service of a member that has not started yet. It hosts the application's state machine, unless
+     * {@code application} is null. {@code wake} schedules a step of the member.
      */
     SimClientService(
         final int memberId,
@@ -152,7 +152,7 @@ final class SimClientService implements ResponseLinks, Feeds
         }
     }
 
-    /** All that the member knew of its clients is gone. */
+    /** Discards all client state of the member. */
     void onCrash()
     {
         if (application != null)
@@ -168,7 +168,7 @@ final class SimClientService implements ResponseLinks, Feeds
         links.forEach(SimLink::onMemberCrash);
     }
 
-    /** The cluster to which the member belongs from its next start on. */
+    /** Sets the cluster formation that the member reports after its next start. */
     void formation(final long newFormation)
     {
         formation = newFormation;
@@ -190,7 +190,7 @@ final class SimClientService implements ResponseLinks, Feeds
         wake.run();
     }
 
-    /** What has come from clients goes to the service. */
+    /** Passes the requests that have arrived to the service. */
     void poll()
     {
         for (int i = 0; i < links.size(); i++)
@@ -222,7 +222,7 @@ final class SimClientService implements ResponseLinks, Feeds
         }
     }
 
-    /** Digests of a peer's state have come. */
+    /** Handles a frame with digests of a peer's state. */
     void onDigests(final DirectBuffer frame, final int length)
     {
         if (host != null)
@@ -231,7 +231,7 @@ final class SimClientService implements ResponseLinks, Feeds
         }
     }
 
-    /** Tells clients what there is to tell, after the replica has done its work. */
+    /** Sends pending responses to clients. Called after the replica has done its work. */
     int work(final long nowNs)
     {
         expiry.onWork(replica, nowNs);
@@ -243,7 +243,7 @@ final class SimClientService implements ResponseLinks, Feeds
         return host == null ? workCount : workCount + host.apply(nowNs);
     }
 
-    /** For how long no step is needed. In a node, another thread serves the feeds. */
+    /** How long the member may sleep. In a real node, a separate thread serves the feeds. */
     long restNs()
     {
         return feeds.feedCount() > 0 ? 0 : Math.min(service.restNs(), host == null ? Long.MAX_VALUE : host.restNs());
@@ -255,7 +255,7 @@ final class SimClientService implements ResponseLinks, Feeds
         return host == null ? null : host.snapshots();
     }
 
-    /** Whether a hosted state machine has all that this member knows to be decided. */
+    /** Whether the hosted state machine, if any, has applied all that this member knows to be decided. */
     boolean hasAppliedAll()
     {
         return host == null || host.isAtEnd();

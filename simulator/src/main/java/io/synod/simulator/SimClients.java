@@ -9,7 +9,7 @@ import io.synod.simulator.check.ClientChecker;
 import io.synod.simulator.check.OrderChecker;
 import io.synod.simulator.check.Violation;
 
-/** All clients of a run, and what holds for all of them. */
+/** All clients of a run, and their shared settings and checks. */
 final class SimClients
 {
     final SimOptions options;
@@ -19,7 +19,7 @@ final class SimClients
     final ClientChecker checker;
     private final List<SimClient> appenders = new ArrayList<>();
     private final List<SimSubscriber> subscribers = new ArrayList<>();
-    /** These, and clients of other kinds. */
+    /** The appenders, the subscribers, and clients of other kinds. */
     private final List<SimParticipant> all = new ArrayList<>();
     private final SimPositions positions;
     private final SimOwners owners;
@@ -54,9 +54,7 @@ final class SimClients
         all.addAll(subscribers);
     }
 
-    /**
-     * Keep-alives are frequent enough for the slowest clock against the fastest, and no member is given up too soon.
-     */
+    /** Keep-alives are frequent enough for the worst clock drift, and clients do not abandon a member too soon. */
     ClientTimes times()
     {
         final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;
@@ -94,19 +92,19 @@ final class SimClients
         }
     }
 
-    /** A client of another kind. */
+    /** Adds a client that is neither an appender nor a subscriber. */
     void add(final SimParticipant client)
     {
         all.add(client);
     }
 
-    /** A machine is a new one. */
+    /** A member has been replaced by a new one. */
     void onReplaced(final SimMember member)
     {
         releases.watch(member);
     }
 
-    /** Another cluster has taken the place of the one before. Clients that append or read start anew with it. */
+    /** The cluster has been restored from a backup. Clients that append or read start again. */
     void restore()
     {
         checker.restore();
@@ -116,7 +114,7 @@ final class SimClients
             .forEach(SimParticipant::vanish);
     }
 
-    /** Nothing new is asked for, and all links are good. */
+    /** Ends the fault phase: clients send no new requests, and all their links are healed. */
     void finish()
     {
         positions.finish();
@@ -138,7 +136,7 @@ final class SimClients
         releases.finish();
     }
 
-    /** Whether every request has its outcome, and every subscriber all there is. */
+    /** Whether every request has an outcome, and every subscriber has read the whole log. */
     boolean isSatisfied()
     {
         return appenders.stream().allMatch(SimClient::isIdle) &&
@@ -152,13 +150,13 @@ final class SimClients
         return subscribers.stream().mapToLong(SimSubscriber::commandsRead).sum();
     }
 
-    /** Sessions that ended though nobody wanted them to. */
+    /** The number of sessions that ended without their client closing them. */
     long sessionsLost()
     {
         return appenders.stream().mapToLong(SimClient::sessionsLost).sum();
     }
 
-    /** After a long quiet time members know the clients that there are, and each feed is wanted. */
+    /** Checks, after a long quiet period, that members keep no connections or feeds of dead clients. */
     void checkForgotten(final List<SimClientService> sides)
     {
         int feeds = 0;
@@ -173,7 +171,7 @@ final class SimClients
         Violation.check(feeds <= subscribers.size(), "B3", "feeds that nobody reads", feeds, subscribers.size());
     }
 
-    /** After a long quiet time under one leader, the sessions that are open are those of clients that are there. */
+    /** Checks, after a long quiet period under one leader, that only live clients have open sessions. */
     void checkSessions(final long openSessions)
     {
         Violation.check(openSessions <= appenders.size(), "B3", "sessions of clients that are gone", openSessions,

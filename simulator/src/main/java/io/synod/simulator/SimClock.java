@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** A machine's clocks: one that runs at its own rate from its own origin, and one on the wall that can be set. */
+/** A machine's clocks: a monotonic clock with its own rate and origin, and a wall clock that can jump. */
 final class SimClock
 {
     /** Longer than any run, and short enough that no sum of times overflows. */
     private static final long NEVER_NS = Long.MAX_VALUE / 4;
-    /** Of a clock that a time server sets. */
+    /** The maximum error of a wall clock that is synchronized with a time server. */
     private static final long SERVED_ERROR_NS = 5_000_000L;
-    /** What a time server tells at the start. */
+    /** The time server's time at the start of a run. */
     private static final long START_NS = 1L << 40;
 
     private final EventQueue events;

@@ -18,7 +18,7 @@ import io.synod.simulator.check.ChosenLog;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.OrderChecker;
 
-/** Members, clients, a network between them and a truth above them, put together from the options of a seed. */
+/** A simulated cluster, built from the options of a seed: members, clients, network and global checkers. */
 final class SimCluster
 {
     final SimOptions options;
@@ -115,7 +115,7 @@ final class SimCluster
         }
     }
 
-    /** A new machine takes the place of one that is gone for good. */
+    /** Replaces a member that has stopped permanently with a new one. */
     void replace(final SimBirth birth)
     {
         final SimMember member = born(birth);
@@ -128,8 +128,8 @@ final class SimCluster
     }
 
     /**
-     * Another cluster takes the place of this one, with this first membership and the log through {@code lastSlot}. The
-     * formation tells clients that it is another one.
+     * Replaces the cluster with a restored one that has this initial membership and the log through {@code lastSlot}.
+     * The formation lets clients detect that the cluster is a different one.
      */
     void replaceAll(final List<SimBirth> births, final long lastSlot, final Group membership, final long formation)
     {
@@ -158,7 +158,7 @@ final class SimCluster
         }
     }
 
-    /** Whether a member must have what the core has: not if it was removed, whether it knows that or not. */
+    /** Whether a member of the core set must converge. A removed member need not, even if it is unaware of that. */
     boolean isIn(final long core, final SimMember member)
     {
         return MemberSet.contains(core, member.memberId) && !member.isDeadForGood() &&

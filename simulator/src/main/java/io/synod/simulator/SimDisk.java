@@ -24,8 +24,8 @@ import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
 
 /**
- * One machine's disk with the production journal on it, forced after every step with a delay. Forces can be slow, or
- * fail for good; room can run out; a crash takes what was not forced, block by block.
+ * One machine's disk, with the production journal on it. After every step, an fsync completes with a delay. An fsync
+ * can be slow or fail permanently, the disk can fill up, and a crash loses random unsynced blocks.
  */
 final class SimDisk extends SimPart
 {
@@ -60,7 +60,7 @@ final class SimDisk extends SimPart
     private long slowUntilNs;
     private long slowByNs;
 
-    /** Whose journal it is. The node's disk is null if the journal has a disk to itself. */
+    /** Identifies the journal's owner. {@code nodeDisk} is null if the journal has a disk to itself. */
     record Directory(SimBirth birth, int logId, NodeDisk nodeDisk)
     {
     }
@@ -101,9 +101,9 @@ final class SimDisk extends SimPart
     }
 
     /**
-     * The machine starts from what the last crash left.
+     * Opens the journal from what the last crash left.
      *
-     * @throws StorageFault if it must not go on.
+     * @throws StorageFault if the member must not start.
      */
     SimJournal start(final Consumer<MemoryRecord> listener)
     {
@@ -136,7 +136,7 @@ final class SimDisk extends SimPart
         return new SimJournal(memberId, mapped, memory, firstRecord, crashPoint, this::onAppended);
     }
 
-    /** A new machine gets what a backup holds. Returns the first slot after the backup. */
+    /** Restores a backup onto a new machine. Returns the first slot after the backup. */
     long restore(final DirectBuffer backup, final SnapshotStore snapshots)
     {
         final SimJournal journal = start(record -> {});
@@ -159,7 +159,7 @@ final class SimDisk extends SimPart
         }
     }
 
-    /** Index of the first state of the acceptor in the oldest file: the journal begins there, if files were removed. */
+    /** Index of the first acceptor state record in the oldest file. A truncated journal begins at that record. */
     static int firstRecord(final MappedJournal mapped, final LongArrayList ends, final MemoryJournal memory)
     {
         int first = 0;
@@ -171,7 +171,7 @@ final class SimDisk extends SimPart
         return first;
     }
 
-    /** The machine dies, or only the process. Returns true for the machine: what was not forced is lost then. */
+    /** Crashes the process, and sometimes the machine. Returns true for a power loss, which loses unsynced data. */
     boolean crash(final boolean isNodeRunning)
     {
         isForcing = false;
@@ -196,19 +196,19 @@ final class SimDisk extends SimPart
         isLost |= rot.strike(ends, memory, durableMark, isHeader);
     }
 
-    /** Whether more is lost than a slot: the member must not go on. */
+    /** Whether a record header was destroyed, so that the member must refuse to start. */
     boolean isLost()
     {
         return isLost;
     }
 
-    /** Whether there was a reason, at the last start, for which a sound journal cannot be opened now. */
+    /** Whether an injected fault was active at the last start that may keep an intact journal from opening. */
     boolean mayRefuse()
     {
         return mayRefuse;
     }
 
-    /** What a step has left to do: a force, if there is something to force and none is under way. */
+    /** Runs after each step: prepares a segment, and starts an fsync if one is needed and none is in flight. */
     void work()
     {
         mapped.syncer().makeSegment(events.nowNs());
@@ -272,7 +272,7 @@ final class SimDisk extends SimPart
     {
         isForcing = false;
         final long position = mapped.durablePosition();
-        // What was appended while the force ran may be on the disk too, but it is not reported yet.
+        // Records appended during the fsync may be on disk too, but are not reported yet.
         while (durableRecords < forcing && ends.getLong(durableRecords) <= position)
         {
             checker.onDurable(memory.records().get(durableRecords));
@@ -321,7 +321,7 @@ final class SimDisk extends SimPart
         return storage.used();
     }
 
-    /** The journal has the disk together with other files. */
+    /** Reduces the journal's capacity by the space that other files use on the same disk. */
     void share(final long othersLength)
     {
         sharedRoom = options.disks().size() - othersLength;
@@ -350,7 +350,7 @@ final class SimDisk extends SimPart
         return isFull;
     }
 
-    /** All but a lack of room. */
+    /** Clears all faults except a full disk. */
 
     void mend()
     {
@@ -369,7 +369,7 @@ final class SimDisk extends SimPart
         isFull = false;
     }
 
-    /** The journal that never forgets, as far as the real one has come back. */
+    /** The in-memory reference journal. It keeps every record that survived in the real one, even if truncated. */
     MemoryJournal memory()
     {
         return memory;

@@ -28,7 +28,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
 
         void after(long delayNs, Runnable action);
 
-        /** A task has thrown, which only its future would show. */
+        /** A task has thrown an exception, which would otherwise be visible only in its future. */
         void onTaskFailed(Throwable thrown);
 
         /** Ends the run with a failure. */
@@ -85,20 +85,20 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return process.nowNs();
     }
 
-    /** Does something later that is not a task of the program. */
+    /** Schedules an internal action, which is not a task of the program. */
     void after(final long delayNs, final Runnable action)
     {
         process.after(delayNs, action);
     }
 
-    /** A task has thrown, and only its future knows. */
+    /** Reports an exception that would otherwise be visible only in the task's future. */
     void onTaskFailed(final Throwable thrown)
     {
         process.onTaskFailed(thrown);
         onOutcome(thrown);
     }
 
-    /** A future of the program is done. A check that fails counts, whoever looks at the future. */
+    /** A future of the program has completed. An AssertionError fails the run, even if the future is never read. */
     void onOutcome(final Throwable thrown)
     {
         final Throwable reason = thrown instanceof CompletionException ? thrown.getCause() : thrown;

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A future of a simulated process, and of what the program attaches to it. It is completed in virtual time. There is
- * one thread, so waiting for it would never end, and throws instead.
+ * A future of a simulated process, completed in virtual time, as are its dependent stages. The simulation has only one
+ * thread, so blocking would deadlock, and throws instead.
  */
 final class SimFuture<T> extends CompletableFuture<T>
 {
@@ -22,7 +22,7 @@ final class SimFuture<T> extends CompletableFuture<T>
         this.executor = executor;
     }
 
-    /** Lets the run fail if a check of the program fails here, though nobody may look at this future. */
+    /** Makes the run fail if this future fails with an AssertionError, even if the future is never read. */
     @SuppressWarnings("FutureReturnValueIgnored")
     private SimFuture<T> watched()
     {

@@ -21,8 +21,8 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * The state machine that a member hosts, in one of its lives: what a node does for it on two threads, here in one. Each
- * does its work now and then, so that either may be behind.
+ * Hosts a member's state machine from one start to the next crash. Does the work of a node's replica thread and applier
+ * thread on one thread, and randomly skips steps, so that either may lag.
  */
 final class SimHost implements MemberServices
 {
@@ -41,7 +41,7 @@ final class SimHost implements MemberServices
     private final ApplierAgent applier;
     private MachineHost host;
     private Role role = Role.FOLLOWER;
-    /** What the applier may read. */
+    /** The last slot that the applier may read. */
     private long publishedThrough;
     private int workCount;
     private long lingersUntilNs;
@@ -65,7 +65,7 @@ final class SimHost implements MemberServices
         this.random = random;
         this.source = source;
         final ReplicatedStateMachine machine = source.newMachine(replica.memberId());
-        // The machine's own exceptions are known to whoever watches it.
+        // The application observes the state machine's exceptions itself.
         mailbox = new ApplierMailbox(problem -> {}, new Sleeper(),
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
         mailbox.limit().use(machine.limit());
@@ -85,7 +85,7 @@ final class SimHost implements MemberServices
         return mailbox.snapshots();
     }
 
-    /** From now on clients are served, and peers hear of the state. */
+    /** Starts serving clients and exchanging state digests with peers. */
     void serve(final ClientService service, final SimPeers peers, final SimClock clock)
     {
         host = new MachineHost(
@@ -119,7 +119,9 @@ final class SimHost implements MemberServices
         return Math.min(replica.decidedThrough(), source.applyLimit(replica.memberId()));
     }
 
-    /** The other thread, which takes what is published at the end of a duty cycle. Returns the work of this step. */
+    /**
+     * Simulates the applier thread, which sees what is published at the end of a duty cycle. Returns the work count.
+     */
     int apply(final long nowNs)
     {
         publishedThrough = Math.max(publishedThrough, applicable());
@@ -141,13 +143,13 @@ final class SimHost implements MemberServices
         host.onFrame(frame, 0, length);
     }
 
-    /** Whether the machine has all that is decided. */
+    /** Whether the state machine has applied every decided slot. */
     boolean isAtEnd()
     {
         return snapshots().appliedThrough() >= replica.decidedThrough();
     }
 
-    // What clients want.
+    // Client requests.
 
     @Override
     public void fill(final MemberStatus status)

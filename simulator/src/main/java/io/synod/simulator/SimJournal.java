@@ -15,8 +15,8 @@ import io.synod.protocol.Entry;
 import io.synod.simulator.check.Violation;
 
 /**
- * The production journal on a simulated disk, and beside it a simple one in memory that never forgets: after every call
- * both must say the same. The machine can die at each call.
+ * Runs the production journal on a simulated disk alongside a simple in-memory reference journal, and checks that both
+ * agree. The machine can crash at each call.
  */
 final class SimJournal implements Journal
 {
@@ -32,9 +32,9 @@ final class SimJournal implements Journal
     private boolean isReplaying;
 
     /**
-     * A journal that was opened, and one in memory with the records that are left, to be replayed with it. The journal
-     * begins with the record at {@code firstRecord}, if older ones were removed. {@code onAppended} is told the result
-     * of each append, and returns it.
+     * Pairs an opened journal with a reference journal that holds the surviving records. If older records were
+     * truncated, replay begins at {@code firstRecord}. {@code onAppended} receives the result of each append and
+     * returns it.
      */
     SimJournal(
         final int memberId,
@@ -359,7 +359,7 @@ final class SimJournal implements Journal
         @Override
         public void onStateRecord(final AcceptorState state)
         {
-            // Older records were removed from the one journal, and are only passed over in the other.
+            // Skip the records that were truncated from the real journal.
             replayed = firstRecord;
             final MemoryRecord record = next();
             same(record, record.type() == MemoryRecord.Type.STATE && record.ballot() == state.promisedBallot() &&

@@ -11,12 +11,12 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Sessions;
 
 /**
- * Seals what members send with the production {@link Sessions}, which each of them forgets when it dies. Greetings and
- * replies suffer all that the network does to frames, and somebody on the way changes copies.
+ * Encrypts the members' frames with the production {@link Sessions}, which a member loses when it crashes. Handshake
+ * messages suffer the same network faults as frames, and tampered copies are injected.
  */
 final class SimKeys extends SimPart
 {
-    /** Stands for Aeron's status messages, by which a sender knows that its session lives. No frame is so short. */
+    /** Simulates Aeron's status messages, which show a sender that its session is alive. Shorter than any frame. */
     private static final byte[] STATUS = {0};
     private static final double REPLIED = 0.5;
     private static final double CHANGED = 0.05;
@@ -40,7 +40,7 @@ final class SimKeys extends SimPart
         sessions[memberId] = isAlive ? new Sessions(keys) : null;
     }
 
-    /** A frame for a member that has to be greeted first is lost. */
+    /** Drops the frame if the handshake with the receiver is not complete. */
     void send(final int from, final int to, final byte[] frame)
     {
         if (sessions[from].seal(ByteBuffer.wrap(frame), address(to), socket(from), buffer, events.nowNs()))

@@ -16,19 +16,19 @@ import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * What lies between one client and one member: a stream of requests, one of answers, one of commands. While it lives
- * nothing is lost or comes twice. It ends when either side dies, or when it was cut for a while, or without a reason:
- * what was under way is lost then, from some frame on; the client notices it after a while, or never.
+ * The link between one client and one member: a stream each for requests, answers and commands. While connected, it
+ * neither loses nor duplicates frames. It breaks when either side crashes, after a long cut, or at random. A suffix of
+ * the frames in flight is then lost, and the client notices late or never.
  */
 final class SimLink extends SimPart
 {
     static final ClientIdentity IDENTITY = new ClientIdentity(7, 0);
 
-    /** Behind the block of a message with a body lies the length of the body. */
+    /** In a message with a body, the body's length follows the fixed block. */
     private static final int BODY_HEADER_LENGTH = 4;
     private static final int FRAMES_PER_TURN = 20;
     private static final int CALM_LENGTH = 64;
-    /** Of a frame: a member polls also when it has other things to do. */
+    /** The probability that a frame wakes the member, which also polls during its other work. */
     private static final double WAKES_MEMBER = 0.15;
     private static final double NOTICED_AT_ONCE = 0.3;
 
@@ -42,9 +42,9 @@ final class SimLink extends SimPart
     private boolean isClientThere = true;
     private boolean isCalm;
     private boolean isCut;
-    /** Whether what is sent can arrive. */
+    /** Whether frames can be delivered. */
     private boolean isConnected;
-    /** What the client knows of that. */
+    /** Whether the client believes that the link is connected. */
     private boolean isUp;
     private long cuts;
     /** Null if the client polls at its own pace, and the member mostly does too. */
@@ -96,7 +96,7 @@ final class SimLink extends SimPart
             member.requestBytes += length;
             noteAppends(head, headLength, body, bodyOffset, length);
         }
-        // A replica that sleeps does not poll by itself. Its node wakes it for each frame.
+        // A sleeping replica does not poll, so its node wakes it for each frame.
         if (isConnected && (random.chance(WAKES_MEMBER) || isCalm && member.isNamedLog() || onArrival != null))
         {
             events.after(arrivesNs - events.nowNs(), member::wake);
@@ -143,7 +143,7 @@ final class SimLink extends SimPart
         return arrivesNs;
     }
 
-    /** Hands over what has come for the client. */
+    /** Delivers the replies that have arrived to the client. */
     void pollReplies(final ReplyAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
@@ -160,7 +160,7 @@ final class SimLink extends SimPart
         }
     }
 
-    /** Hands over what has come for the client, until it takes no more. */
+    /** Delivers the commands that have arrived to the client, until it applies back-pressure. */
     void pollCommands(final CommandsAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
@@ -182,7 +182,7 @@ final class SimLink extends SimPart
             "one is not", connectionId, accepted);
     }
 
-    /** The client is no more. */
+    /** The client has crashed. */
     void vanish()
     {
         isClientThere = false;
@@ -197,7 +197,7 @@ final class SimLink extends SimPart
 
     // The member's end.
 
-    /** Hands over what has come for the member, until it takes no more. */
+    /** Delivers the requests that have arrived to the member, until it applies back-pressure. */
     void pollRequests(final RequestAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut && isConnected; i++)
@@ -239,7 +239,7 @@ final class SimLink extends SimPart
         return true;
     }
 
-    /** The member has died: what it had sent may still arrive, up to some frame. */
+    /** The member has crashed. A prefix of the frames that it sent may still arrive. */
     void onMemberCrash()
     {
         isConnected = false;
@@ -254,7 +254,7 @@ final class SimLink extends SimPart
         connectLater();
     }
 
-    // What happens to the link.
+    // Faults of the link.
 
     void cut()
     {
@@ -278,7 +278,7 @@ final class SimLink extends SimPart
         }
     }
 
-    /** What is under way is lost, and the link is as if nothing had been. */
+    /** Drops frames in flight on the streams selected by the bits, without either side noticing. */
     void loseSilently(final int streams)
     {
         if ((streams & 1) != 0)
@@ -295,7 +295,7 @@ final class SimLink extends SimPart
         }
     }
 
-    /** From now on it is as good as a link can be. */
+    /** Heals the link and disables its faults. */
     void calm()
     {
         isCalm = true;
@@ -306,7 +306,7 @@ final class SimLink extends SimPart
         connectLater();
     }
 
-    /** How many frames are under way. */
+    /** The number of frames in flight on each stream. */
     String describe()
     {
         return "(" + requests.size() + ", " + answers.size() + ", " + commands.size() + (isConnected ? ")" : ") lost");
@@ -342,7 +342,7 @@ final class SimLink extends SimPart
         {
             return;
         }
-        // Nothing from before may come now.
+        // Requests from the previous connection must not arrive.
         requests.lose(0);
         isConnected = true;
         isUp = true;
@@ -369,7 +369,7 @@ final class SimLink extends SimPart
         return isCalm ? Math.min(delayNs, options.timing().heartbeatIntervalNs() / 2) : delayNs;
     }
 
-    /** The ways back to the client that a member opened, until it closes them. */
+    /** The response streams that a member has opened to the client. Sending after they are closed is a violation. */
     final class Way
     {
         private boolean isClosed;

@@ -17,7 +17,9 @@ import io.synod.transport.client.RequestOutbox;
 /** The links from one client to all members, for its whole life. */
 final class SimLinks implements MemberLinks
 {
-    /** A few commands. Three of four clients send each alone: members have more undecided slots to differ in then. */
+    /**
+     * Fits a few commands. Three of four clients do not batch, which gives members more undecided slots to differ in.
+     */
     private static final int BATCH_LENGTH = 128;
 
     /** A few parts, so that credit runs out often. */

@@ -20,15 +20,15 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * The log of a simulated process: commands and queries go through one production core, and the futures are done in
- * virtual time.
+ * The log of a simulated process. Commands and queries go through one production client core, and their futures
+ * complete in virtual time.
  */
 final class SimLog implements ProgramLog, ClientListener
 {
     private static final int LONGEST = 1 << 20;
 
     /** A command that waits until there is a session with room for it. */
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Unsent(int number, byte[] command, boolean wantsAnswer)
     {
         private boolean trySend(final SimSession session)
@@ -137,7 +137,7 @@ final class SimLog implements ProgramLog, ClientListener
         return new SimFuture<>((SimExecutor)process.executor());
     }
 
-    /** Whoever calls the log of a dead process, from another one, hears nothing. */
+    /** Whether a request may be sent. A request to the log of a dead process never completes. */
     private boolean admit(final SimFuture<?> future)
     {
         if (isClosed)
@@ -190,7 +190,7 @@ final class SimLog implements ProgramLog, ClientListener
         }
     }
 
-    // What happens to it.
+    // Called by the simulator.
 
     void poll(final long nowNs)
     {
@@ -233,7 +233,7 @@ final class SimLog implements ProgramLog, ClientListener
         return !sequences.isEmpty() || !answers.isEmpty();
     }
 
-    /** In words: what it has not answered. */
+    /** Describes the pending requests. */
     String describe()
     {
         final List<Integer> waiting = new ArrayList<>(sequences.keySet());
@@ -275,7 +275,7 @@ final class SimLog implements ProgramLog, ClientListener
         process.after(0, () -> future.completeExceptionally(reason));
     }
 
-    // What needs a thread.
+    // Unsupported, because these methods need a thread.
 
     private static UnsupportedOperationException needsThread(final String method)
     {

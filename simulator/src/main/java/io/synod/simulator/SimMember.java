@@ -28,8 +28,8 @@ import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
 
 /**
- * A machine with one member on it: its clock, its disk, and its lives. Every step of the replica happens here, and is
- * followed by the checks.
+ * A simulated machine with one member: its clock, its disk, and its crashes and restarts. Every step of the replica
+ * runs here, and is followed by the checks.
  */
 final class SimMember extends SimPart
 {
@@ -120,7 +120,7 @@ final class SimMember extends SimPart
         return disk.restore(backup, snapshots.store());
     }
 
-    /** A backup of this member as it is now; null if it has none to give, or dies meanwhile. */
+    /** Takes a backup of this member. Returns null if it cannot provide one, or crashes meanwhile. */
     DirectBuffer backUp()
     {
         final DirectBuffer[] backup = new DirectBuffer[1];
@@ -128,7 +128,7 @@ final class SimMember extends SimPart
         return backup[0];
     }
 
-    // The machine's lives.
+    // Crashes and restarts.
 
     /** A fault in the middle of a step. On a shared disk it stops the node, as in production. */
     private void fail(final long meanDownNs)
@@ -144,8 +144,8 @@ final class SimMember extends SimPart
     }
 
     /**
-     * The machine dies. What was not forced is lost, but for the first few records, by chance. If the member shares its
-     * disk with others that continue, it closes its journal instead.
+     * Crashes the machine. Unsynced data is lost, except for a random part. If the member shares its disk with others
+     * that keep running, it closes its journal instead.
      */
     void crash(final long downNs)
     {
@@ -175,7 +175,7 @@ final class SimMember extends SimPart
         });
     }
 
-    /** The machine dies, and its disk is not what it was. */
+    /** Crashes the machine and corrupts a durable record. */
     void rot(final long downNs, final boolean isHeader)
     {
         if (isAlive)
@@ -281,7 +281,7 @@ final class SimMember extends SimPart
         return task;
     }
 
-    /** The journal does not open: it may not, or there is no room for it now. */
+    /** The journal has failed to open. Only a destroyed header or an injected disk fault may cause that. */
     private void onRefused(final StorageFault fault)
     {
         if (disk.isLost())
@@ -324,12 +324,12 @@ final class SimMember extends SimPart
         final int workCount = replica.doWork(clock.localNs(), clock.wallNs());
         if (replica.decidedThrough() > decidedBefore)
         {
-            // What clients are told now must be known to be right, even if the machine dies while it tells them.
+            // Check new decisions before clients are notified, because the member may crash while notifying them.
             checker.onStep(replica, disk.memory());
         }
         if (options.hasReads() && (node == null || isReading))
         {
-            // Reads without end would keep a log awake.
+            // Continuous reads would keep a log awake.
             isReading = node != null && random.chance(0.8);
             checker.read(replica);
         }
@@ -345,7 +345,7 @@ final class SimMember extends SimPart
         input(() -> isReading = true);
     }
 
-    /** Runs an input and then, mostly, the duty cycle; a paused machine takes it up when it goes on. */
+    /** Runs an input and then, usually, the duty cycle. A paused machine queues the input until it resumes. */
     void input(final Runnable input)
     {
         if (!isAlive)
@@ -381,7 +381,7 @@ final class SimMember extends SimPart
             {
                 task.beforeInput(Long.MAX_VALUE);
             }
-            // That step may have been its last.
+            // The member may have crashed in that step.
             if (crashes == crashesBefore)
             {
                 step(input);
@@ -485,7 +485,7 @@ final class SimMember extends SimPart
         return node == null ? events.nowNs() < pausedUntilNs : node.isPaused();
     }
 
-    /** What came in meanwhile is taken up in the order in which it came. */
+    /** Processes the inputs that were queued during the pause, in order. */
     private void goOn()
     {
         while (isAlive && !isPaused() && !waiting.isEmpty())
@@ -499,14 +499,14 @@ final class SimMember extends SimPart
         clock.step(byNs);
     }
 
-    /** All that was wrong with this machine is mended. */
+    /** Clears all faults of this machine. */
     void mend()
     {
         disk.makeRoom();
         mendAllButRoom();
     }
 
-    /** All that was wrong with this machine is mended, but its disk stays full if it is. */
+    /** Clears all faults of this machine except a full disk. */
     void mendAllButRoom()
     {
         isMended = true;
@@ -518,7 +518,7 @@ final class SimMember extends SimPart
         goOn();
     }
 
-    /** An operator says how much of the log is kept, and starts the member again. */
+    /** Sets the retention as an operator would, and restarts the member if that is needed. */
     void setRetention()
     {
         if (snapshots.setRetention())
@@ -543,7 +543,7 @@ final class SimMember extends SimPart
         return isAlive;
     }
 
-    /** Whether it never starts again: its disk has lost what it may not do without, or it is left out. */
+    /** Whether the member never starts again, because its journal is unrecoverable or it was excluded. */
     boolean isDeadForGood()
     {
         return isDeadForGood;
@@ -575,7 +575,7 @@ final class SimMember extends SimPart
         return steps;
     }
 
-    /** This member in words, for the report of a failure. */
+    /** Describes this member for a failure report. */
     String describe()
     {
         if (replica == null)

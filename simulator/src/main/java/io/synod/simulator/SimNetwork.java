@@ -11,8 +11,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
- * Links between members, each direction on its own: cut or not, with loss, copies and delays that reorder. What is on
- * its way when a link is cut is lost with it, or not, by chance.
+ * The links between members. Each direction can be cut separately, and loses, duplicates, delays and reorders frames. A
+ * frame in flight when its link is cut may or may not arrive.
  */
 @Internal
 public final class SimNetwork extends SimPart
@@ -24,14 +24,14 @@ public final class SimNetwork extends SimPart
     }
 
     private static final int MAX_IN_FLIGHT = 20_000;
-    /** The share of copies that arrive when their sender has long moved on: old replies, replayed frames. */
+    /** The share of duplicates that arrive much later, as stale replies or replayed frames. */
     private static final double LATE_COPIES = 0.5;
     /** The share of frames on their way that still arrive when their link is cut. */
     private static final double OUTLIVES_LINK = 0.5;
 
     private final Receiver receiver;
     private final boolean[][] isUp;
-    /** Null if frames travel as they are. */
+    /** Null if frames are not encrypted. */
     private SimKeys keys;
     /** Null if links have unlimited bandwidth. */
     private SimPipes pipes;
@@ -132,7 +132,7 @@ public final class SimNetwork extends SimPart
         return pipes;
     }
 
-    /** A member has started or died: either way its process knows no session. */
+    /** A member has started or died. Either way, it has no sessions with its peers. */
     void onLife(final int memberId, final boolean isAlive)
     {
         if (keys != null)
@@ -171,7 +171,7 @@ public final class SimNetwork extends SimPart
         }
     }
 
-    /** All links take a shape. */
+    /** Partitions the network into one of the {@link Shapes}. */
     void shape(final int shape, final int centre)
     {
         final int n = isUp.length;
@@ -184,7 +184,7 @@ public final class SimNetwork extends SimPart
         }
     }
 
-    /** From now on some members have good links among each other, and all other links stay as they are. */
+    /** Makes the links among these members reliable from now on. Other links are unchanged. */
     void calm(final long members)
     {
         isCalm = true;
@@ -221,7 +221,7 @@ public final class SimNetwork extends SimPart
         }
         else if (random.chance(heavyTail))
         {
-            // Only while faults last: a heartbeat of a member that is gone for good must not keep it alive.
+            // Only during the fault phase, so that a late heartbeat cannot make a dead member appear alive.
             final long leftNs = Math.max(0, options.safetyNs() - events.nowNs());
             delayNs += Math.min(leftNs, random.exponential(2 * options.timing().leaderTimeoutNs()));
         }

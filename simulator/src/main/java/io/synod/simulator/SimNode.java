@@ -193,7 +193,7 @@ final class SimNode extends SimPart implements LogClient.Owner
         input(() -> replicas.onPulseFrame(frame, 0, length));
     }
 
-    /** Runs an input and then, mostly, the duty cycle; a paused node takes it up when it resumes. */
+    /** Runs an input and then, usually, the duty cycle. A paused node queues the input until it resumes. */
     void input(final Runnable input)
     {
         if (isAlive() && isPaused())

@@ -12,7 +12,7 @@ import io.synod.replica.ReplicaView;
 
 /**
  * Changes the membership: adds, promotes, demotes and removes members, and replaces machines that have lost their
- * disks. What the leader refuses is not tried again, but for what a lost machine needs.
+ * disks. A refused change is abandoned after a few attempts, unless it is part of a replacement.
  */
 final class SimOperator
 {
@@ -21,7 +21,7 @@ final class SimOperator
     private final SimCluster cluster;
     /** Machines that were lost, or removed, and wait to be admitted as new members. */
     private long waiting;
-    /** Machines that are to vote again. */
+    /** Machines that should be promoted to voters again. */
     private long wanted;
     private boolean isAtWork;
     private boolean isWatching;
@@ -31,7 +31,7 @@ final class SimOperator
         this.cluster = cluster;
     }
 
-    /** Whether the membership may be another one than at the start. */
+    /** Whether the membership may differ from the initial one. */
     boolean isAtWork()
     {
         return isAtWork;
@@ -43,14 +43,14 @@ final class SimOperator
         return (waiting | wanted & cluster.chosen.membership().learners()) != MemberSet.EMPTY;
     }
 
-    /** All machines are new, and vote. */
+    /** Resets the state after a restore, which makes all machines new voters. */
     void restore()
     {
         waiting = MemberSet.EMPTY;
         wanted = MemberSet.EMPTY;
     }
 
-    /** One change, drawn from a number. What a leader refuses now, it may take later. */
+    /** Makes the change that {@code choice} selects. Retries, because a leader may accept later what it refuses now. */
     void change(final int choice)
     {
         isAtWork = true;
@@ -89,7 +89,7 @@ final class SimOperator
         final Membership now = leader.replica().view().membership();
         if (kind == 7)
         {
-            // More than one voter at once: to be refused, unless quorums are large.
+            // Changes several voters at once. The leader must refuse that, unless quorums are large.
             propose(leader, now.members() & choice >>> 3 | MemberSet.of(leader.memberId), MemberSet.EMPTY, choice);
         }
         else if (!now.isMember(memberId) || kind == 0 && leader.memberId != memberId)
@@ -109,8 +109,8 @@ final class SimOperator
     }
 
     /**
-     * A machine and its disk are gone, unless too few others have the log, or a change is under way, be it in what a
-     * leader that stands still has yet to read. A new one is to take its place.
+     * Destroys a machine and its disk, and schedules a replacement. Does nothing if too few others have the log, or if
+     * a membership change is pending, possibly in the input queue of a paused leader.
      */
     private void lose(final int memberId, final Membership now)
     {
@@ -133,7 +133,7 @@ final class SimOperator
         }
     }
 
-    /** Whether a machine has all on its disk that was decided before the membership in force. */
+    /** Whether a machine has durably stored everything that was decided before the current membership. */
     private static boolean isSettled(final SimMember member, final Membership now)
     {
         if (member.replica() == null)
@@ -146,7 +146,7 @@ final class SimOperator
             view.markedThrough() >= view.group().fromSlot() && view.durablePosition() >= view.markPosition();
     }
 
-    /** Does what lost machines need, as a node with {@code autoReplace} does it by itself. */
+    /** Periodically admits and promotes replacements for lost machines, as a node with {@code autoReplace} does. */
     private void watch()
     {
         cluster.events.after(cluster.options.timing().leaderTimeoutNs() / 2, this::watch);
@@ -158,7 +158,7 @@ final class SimOperator
         cluster.leader().ifPresent(this::promote);
     }
 
-    /** A member finds nobody if all that it knows are gone or were replaced: then it has to be replaced too. */
+    /** Replaces a member whose known peers have all left or been replaced, because it can never find the cluster. */
     private void replaceStranded(final SimMember leader)
     {
         cluster.members.stream()
@@ -201,7 +201,7 @@ final class SimOperator
             final Membership now = leader.replica().view().membership();
             if (cluster.events.nowNs() % 3 == 0 && now.isVoter(memberId))
             {
-                // Straight into the vote of the lost one: to be refused.
+                // Lets the replacement inherit the lost member's vote directly. The leader must refuse that.
                 propose(leader, now.voters(), now.learners(), 1);
                 return;
             }

@@ -9,16 +9,17 @@ import io.synod.role.Limits;
 import io.synod.role.Timing;
 
 /**
- * What one seed draws for itself (swarm testing: Groce et al., ISSTA 2012): each run leaves some faults out, so that
- * others get further. Probabilities are in {@code [0, 1]}, times in nanoseconds of virtual time.
+ * The settings that are drawn from a seed. Each run omits some kinds of fault, so that the others can reach deeper
+ * states (swarm testing: Groce et al., ISSTA 2012). Probabilities are in {@code [0, 1]}, times in nanoseconds of
+ * virtual time.
  *
  * @param safetyNs      length of the phase with faults.
  * @param delayNs       mean of the random part of a delay.
- * @param heavyTail     probability that a message is late by up to some leader timeouts.
- * @param campaigns     number of campaigns that members are told to begin, whether or not there is a leader.
+ * @param heavyTail     probability that a message is late by up to several leader timeouts.
+ * @param campaigns     number of forced campaigns, whether or not there is a leader.
  * @param maxClockRate  clocks run between {@code 1/maxClockRate} and {@code maxClockRate} of the true rate.
  * @param crashInside   probability that a crash strikes inside a step instead of between two.
- * @param hasTimeServer whether wall clocks are kept together, so that replicated time goes on under a new leader.
+ * @param hasTimeServer whether wall clocks are synchronized, so that replicated time advances under a new leader.
  */
 @Internal
 public record SimOptions(
@@ -45,7 +46,7 @@ public record SimOptions(
 {
     private static final long MS = 1_000_000L;
 
-    /** Leases count on clocks that run almost alike: two of these differ by less than a sixteenth. */
+    /** Leases assume bounded clock drift. With this limit, two rates differ by less than a sixteenth. */
     static final double MAX_RATE_WITH_LEASES = 1.03;
 
     /** Draws the options of a seed: always the same for the same seed. */
@@ -88,7 +89,7 @@ public record SimOptions(
             clients.withoutFaults(), 0, 0, 0, 0, 1, 0, disks.withoutRot(), hasTimeServer);
     }
 
-    /** As drawn, with disks that keep what was durable. */
+    /** As drawn, without disk corruption. */
     public SimOptions withoutRot()
     {
         return withDisks(disks.withoutRot());
@@ -131,8 +132,8 @@ public record SimOptions(
     }
 
     /**
-     * Whether leaders are read from all the time, in each fourth seed: the rounds of reads are heartbeats too, and
-     * would hide what happens without them.
+     * Whether leaders serve continuous reads. Only every fourth seed does, because read rounds act as heartbeats and
+     * would hide bugs that occur without them.
      */
     public boolean hasReads()
     {
@@ -140,9 +141,9 @@ public record SimOptions(
     }
 
     /**
-     * How long leaders may read without asking, in every eighth seed; 0 if they must ask for each read. In half of
-     * these seeds it is longer than a node allows, so that another leader is often elected meanwhile; in the others so
-     * short that answers are often late. Not without changes of links: then all that is read is new.
+     * The leader lease in every eighth seed; otherwise 0, so that each read needs a quorum round. In half of these
+     * seeds it is longer than a real node allows, so that a new leader is often elected during a lease. In the others
+     * it is so short that confirmations are often late. Without link changes it is 0, because no read could be stale.
      */
     public long leaseNs()
     {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** A part of a simulated cluster that draws what it does, and when. */
+/** A simulated component, with its own source of randomness. */
 abstract class SimPart
 {
     final SimOptions options;

@@ -3,18 +3,18 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** A client, as far as faults are concerned. */
+/** A client, as the fault injector sees it. */
 interface SimParticipant
 {
-    /** Its ways to a member, as far as the next fault strikes them. */
+    /** The links to a member that the next fault affects. */
     List<SimLink> linksTo(int memberId);
 
-    /** It dies, and another one takes its place. */
+    /** Crashes the client, and starts a new one in its place. */
     void vanish();
 
     void pause(long durationNs);
 
-    /** Faults are over: it wants nothing new, and has good links. */
+    /** Ends the fault phase: the client sends no new requests, and its links are healed. */
     void finish();
 
     /** Whether it waits for nothing more after {@link #finish}. */

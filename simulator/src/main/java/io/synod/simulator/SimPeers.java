@@ -4,7 +4,7 @@ package io.synod.simulator;
 import io.synod.quorum.Group;
 import io.synod.transport.PeerIdentity;
 
-/** The other members, as one of them knows them in one of its lives. */
+/** A member's view of its peers, created at each start. */
 record SimPeers(PeerIdentity identity, SimWire wire, Group group)
 {
 }

@@ -7,13 +7,13 @@ import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
 
 /**
- * The position of a named subscriber: the production core that finds and saves it, with a connection of its own. What a
- * leader has told stays true, whoever leads later.
+ * Looks up and saves the position of a named subscriber, with the production core on a separate connection. Checks that
+ * a position reported by one leader stays valid under later leaders.
  */
 final class SimPlace
 {
     private static final double SAVE_CHANCE = 0.2;
-    /** That a newer position takes the place of one whose reply is still to come. */
+    /** The probability that a newer position replaces one whose save is still in flight. */
     private static final double REPLACE_CHANCE = 0.1;
 
     private final String name;
@@ -24,7 +24,7 @@ final class SimPlace
     private PositionSaver saver;
     private ReplyAdapter answers;
     private long asked;
-    /** The greatest position that was told. */
+    /** The greatest position that a leader has confirmed. */
     private long told;
 
     SimPlace(final String name, final SimClients clients, final SimRandom random)
@@ -39,7 +39,7 @@ final class SimPlace
         return links;
     }
 
-    /** A new client asks where the subscription stopped. */
+    /** Starts a new client, which asks for the subscription's saved position. */
     void appear()
     {
         links = clients.newLinks(random);
@@ -49,7 +49,7 @@ final class SimPlace
         save(1);
     }
 
-    /** The cluster may have forgotten what it has told. */
+    /** Forgets the confirmed position, because a restore may lose it. */
     void restore()
     {
         told = 0;
@@ -61,7 +61,7 @@ final class SimPlace
         saver.save(name, nextSequence);
     }
 
-    /** Where the new client goes on; 0 until it knows. */
+    /** The position at which the new client resumes; 0 until it is known. */
     long position()
     {
         return saver.savedSequence();

@@ -3,14 +3,14 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** A client whose production core is polled now and then, unless it stands still. */
+/** A client whose production core is polled at random intervals, unless it is paused. */
 abstract class SimPolled extends SimPart implements SimParticipant
 {
     final SimClients clients;
     final SimClock clock;
-    /** Null while it has none. */
+    /** Null while the client has no links. */
     SimLinks links;
-    /** Faults are over, and it wants nothing new. */
+    /** Whether the fault phase is over, so that the client sends no new requests. */
     boolean isDone;
     private long pausedUntilNs;
 
@@ -54,7 +54,7 @@ abstract class SimPolled extends SimPart implements SimParticipant
         pausedUntilNs = isDone ? 0 : events.nowNs() + durationNs;
     }
 
-    /** The client stops for good, without a word. */
+    /** Stops the client permanently, without notifying the members. */
     final void leave()
     {
         pausedUntilNs = Long.MAX_VALUE;

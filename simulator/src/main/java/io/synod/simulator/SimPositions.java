@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.SubscriptionDescriptor;
 
-/** Moves and removes positions of named subscriptions at whatever member leads, as clients of all kinds could. */
+/** Moves and removes positions of named subscriptions directly at the leader, as any client could. */
 final class SimPositions extends SimPart
 {
     private static final int NAMES = 3;
@@ -46,7 +46,7 @@ final class SimPositions extends SimPart
     private void save(final SimMember member, final int i)
     {
         name.putByte(0, (byte)('a' + i));
-        // A position behind the end is not taken: the name goes on from where it is.
+        // A position beyond the end of the log is refused. Continue from the end in that case.
         if (member.replica().savePosition(name, 0, 1, positions[i]) < 0)
         {
             positions[i] = Math.min(positions[i], member.replica().decidedSequence() + 1);

@@ -14,8 +14,8 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.annotation.Internal;
 
 /**
- * A client that runs a program, from its start to its end: a log, an executor and a clock, which stand still and die
- * together. All that the program does happens here.
+ * One execution of a program: a log, an executor and a clock, which pause and crash together. All of the program's code
+ * runs here.
  */
 @Internal
 public final class SimProcess
@@ -30,7 +30,7 @@ public final class SimProcess
     private final SimExecutor executor = new SimExecutor(this);
     private final SimLog log;
     private final Runnable onEnd;
-    /** What was due while the process stood still. */
+    /** The actions that became due while the process was paused. */
     private final ArrayDeque<Runnable> late = new ArrayDeque<>();
     /** Done when the program has ended. */
     private CompletableFuture<?> ending;
@@ -62,7 +62,7 @@ public final class SimProcess
         pollLater();
     }
 
-    // What the program has.
+    // Available to the program.
 
     /** The log, with {@code submit}, {@code append} and {@code query}. */
     public ProgramLog log()
@@ -76,7 +76,7 @@ public final class SimProcess
         return executor;
     }
 
-    /** The clock of the machine. It goes on while the process stands still. */
+    /** The machine's clock, which keeps running while the process is paused. */
     public NanoClock clock()
     {
         return clock::localNs;
@@ -88,13 +88,13 @@ public final class SimProcess
         return random;
     }
 
-    /** Whether the program runs, or will go on: false once it has ended or died. */
+    /** Whether the program is running or paused: false once it has finished or crashed. */
     public boolean isAlive()
     {
         return isAlive;
     }
 
-    // What happens to it.
+    // Called by the simulator.
 
     private void launch()
     {
@@ -137,7 +137,7 @@ public final class SimProcess
         application.onProcess(client, event);
     }
 
-    /** Runs an action in the process after a delay on its clock, or later if it stands still then. */
+    /** Runs an action after a delay on the process's clock, or when the process resumes if it is paused then. */
     void after(final long delayNs, final Runnable action)
     {
         scheduled++;
@@ -195,7 +195,7 @@ public final class SimProcess
         events.after(durationNs, this::goOn);
     }
 
-    /** What was due meanwhile happens now. */
+    /** Runs the actions that became due during the pause. */
     private void goOn()
     {
         if (isAlive && !isPaused())
@@ -208,7 +208,7 @@ public final class SimProcess
         }
     }
 
-    /** Nothing fails any more. */
+    /** Ends all faults of this process. */
     void calm()
     {
         log.calm();
@@ -219,7 +219,7 @@ public final class SimProcess
         }
     }
 
-    /** Nothing of the program runs any more, and its log says nothing more. */
+    /** Kills the process: none of its tasks runs any more, and its log delivers no more results. */
     void die()
     {
         isAlive = false;
@@ -232,13 +232,13 @@ public final class SimProcess
         return log.linksTo(memberId);
     }
 
-    /** Whether nothing is under way or scheduled that the program could wait for. */
+    /** Whether the program has no request in flight and no scheduled task to wait for. */
     boolean isIdle()
     {
         return ending != null && scheduled == 0 && late.isEmpty() && !log.isWaiting();
     }
 
-    /** In words: what the program waits for. */
+    /** Describes what the program is waiting for. */
     String describe()
     {
         return log.isWaiting() ? log.describe() : scheduled > 0 ? "it has scheduled tasks" :

@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** A client that runs a program of the user: one process after the other, until one comes to its end. */
+/** A client that runs a user's program, and restarts it after each crash until it finishes. */
 final class SimProgram implements SimParticipant
 {
     private static final int LEADER_TIMEOUTS_TO_START = 6;
@@ -19,7 +19,7 @@ final class SimProgram implements SimParticipant
     private boolean isCalm;
     private boolean isAtEnd;
 
-    /** A client that begins soon, or when others have begun. */
+    /** Creates a client that starts either immediately or after a random delay. */
     SimProgram(final int client, final SimClients clients, final Application application)
     {
         this.client = client;
@@ -86,7 +86,7 @@ final class SimProgram implements SimParticipant
         return isAtEnd;
     }
 
-    /** Whether nothing can happen any more that would end the program, unless another one does it. */
+    /** Whether the program waits for nothing, so that only another program could make it finish. */
     boolean isIdle()
     {
         return process != null && process.isIdle();

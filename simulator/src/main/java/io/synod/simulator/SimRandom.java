@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 
 import io.synod.annotation.Internal;
 
-/** A stream of chance: all in a run follows from its seed. Streams of different names do not disturb each other. */
+/** A named random number generator derived from a run's seed. Generators with different names are independent. */
 @Internal
 public final class SimRandom
 {

@@ -8,7 +8,7 @@ import java.util.Map;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
-/** The applications of the members say now and then what they need no longer, where nothing else bounds the log. */
+/** Simulates applications that periodically release old commands, in runs where nothing else bounds the log. */
 final class SimReleases extends SimPart
 {
     private static final int MAX_UNREAD = 40;
@@ -47,7 +47,7 @@ final class SimReleases extends SimPart
         });
     }
 
-    /** An application that has read less after a start than before it does not take back what it said. */
+    /** A release is never withdrawn, even if the application has read less after a restart than before it. */
     private void release(final int i, final long sequence)
     {
         if (sequence > 0)
@@ -57,7 +57,7 @@ final class SimReleases extends SimPart
         }
     }
 
-    /** The last sequence that no application needs, as far as a member knows the others. */
+    /** The last sequence that the applications of all members of this group have released. */
     long releasedByAll(final Group group)
     {
         final long known = group.membership().members();

@@ -4,17 +4,17 @@ package io.synod.simulator;
 import io.synod.annotation.Internal;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
- * @param failure     null if nothing was found; else what, beginning with the name of the invariant.
- * @param virtualNs   time that passed inside.
- * @param elections   leaders that began to lead.
- * @param linkChanges directions of links that were cut or healed.
- * @param commands    in the total order, like {@code slots}.
- * @param truncations times that a member cut its log.
- * @param installs    snapshots that members got from peers.
- * @param memberships that were decided, not counting the first one.
- * @param leaderLate  whether the healed core had its leader only after more than 4 leader timeouts.
+ * @param failure     null if the run passed; otherwise a message that begins with the name of the invariant.
+ * @param virtualNs   elapsed virtual time.
+ * @param elections   number of elections that were won.
+ * @param linkChanges number of times that one direction of a link was cut or healed.
+ * @param commands    number of decided commands. {@code slots} is the number of decided slots.
+ * @param truncations number of times that a member truncated its log.
+ * @param installs    number of snapshots that members installed from peers.
+ * @param memberships number of decided memberships, not counting the first one.
+ * @param leaderLate  whether the healed members needed more than 4 leader timeouts to elect a leader.
  */
 @Internal
 public record SimReport(

@@ -15,7 +15,7 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 
-/** Takes backups of the cluster, and lets new members go on from them. */
+/** Takes backups of the cluster, and restores new members from them. */
 final class SimRestores
 {
     private final SimCluster cluster;
@@ -27,15 +27,17 @@ final class SimRestores
     }
 
     /**
-     * Grows when a backup is taken, and again when the cluster is restored from it. So it is odd between the two, and
-     * what was decided then is lost when it has grown.
+     * Incremented when a backup is taken, and again when the cluster is restored from it. Commands decided while it is
+     * odd are lost at the next increment.
      */
     int phase()
     {
         return phase;
     }
 
-    /** Takes a backup with all that anybody was told, unless one is there already, or no member has that. */
+    /**
+     * Takes a backup of all decided slots and schedules the restore, unless one is pending or no member has them all.
+     */
     void begin(final long delayNs)
     {
         final Optional<SimMember> source = cluster.members.stream()
@@ -55,7 +57,7 @@ final class SimRestores
     {
         if (cluster.events.nowNs() >= cluster.options.safetyNs())
         {
-            // Nothing fails any more.
+            // The fault phase is over.
             return;
         }
         final Membership first = cluster.options.membership();
@@ -76,7 +78,7 @@ final class SimRestores
         cluster.replaceAll(births, summary.head().lastSlot(), new Group(description, Slot.NONE), 1 + phase / 2);
     }
 
-    /** Returns null if the member's disk has damaged its snapshot: whoever takes a backup asks another member then. */
+    /** Returns null if the member's snapshot is corrupt. An operator would then ask another member. */
     private static BackupSummary check(final DirectBuffer backup)
     {
         try

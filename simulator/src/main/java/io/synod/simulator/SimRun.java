@@ -12,8 +12,9 @@ import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
 /**
- * One run: a phase in which everything may fail and nothing may be wrong, and then a phase in which a quorum-connected
- * core is healed, everything else stays broken, and the core must come to a leader, agree, and answer every client.
+ * One run, in two phases. In the safety phase anything may fail, but no invariant may break. In the liveness phase a
+ * set of members that forms a quorum, the core, is healed while the others stay broken. The core must then elect a
+ * leader, converge, and answer every client.
  */
 @Internal
 public final class SimRun
@@ -22,18 +23,20 @@ public final class SimRun
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
     static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
     static final int LEADER_TIMEOUTS_OF_PEACE = 10;
-    /** A member with a higher promise may be met late: then the leader campaigns above it. */
+    /** A member with a higher promise may be discovered late. The leader then campaigns again with a higher ballot. */
     static final int MAX_ELECTIONS_IN_PEACE = 1;
-    /** A candidate with a hole has more to recover than a window: over these networks it takes its time. */
+    /** A candidate with a hole must recover more than one window of slots, which is slow on these networks. */
     private static final double SLOTS_RECOVERED_IN_A_TIMEOUT = 4;
 
     private final SimOptions options;
     private final SimCluster cluster;
     private final SimRandom random;
-    /** Waits are drawn by chance, so now and then candidates meet: counted; a failure when it takes twice as long. */
+    /**
+     * Backoffs are random, so candidates sometimes collide. A late leader is counted; one twice as late fails the run.
+     */
     private boolean isLeaderLate;
 
-    /** Only the waits of a run, for a cluster whose faults another class plans. */
+    /** Creates a run that only waits and checks, for a cluster whose faults another class plans. */
     SimRun(final SimCluster cluster)
     {
         options = cluster.options;
@@ -63,7 +66,7 @@ public final class SimRun
         return run(options, isKept, lines, cluster -> {});
     }
 
-    /** Runs a seed with members that seal what they send. */
+    /** Runs a seed with members that encrypt their frames. */
     static SimReport runWithKeys(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
@@ -161,7 +164,7 @@ public final class SimRun
         }
     }
 
-    /** Heals a random set of members that can lead and decide; the others die, or go on with the links they have. */
+    /** Heals a random set of members that can elect a leader and decide. The others die, or keep their faults. */
     private long healCore()
     {
         final Membership membership = options.membership();
@@ -198,14 +201,14 @@ public final class SimRun
         return core;
     }
 
-    /** Members with good links whose disks stay full. One of them may lead when the others are healed. */
+    /** The members outside the core that get good links but keep their full disks. One of them may be the leader. */
     private long fullDisksBeside(final long core)
     {
         final long full = cluster.setOf(member -> member.disk.isFull() && !member.isDeadForGood());
         return full & ~core & ~options.disks().rotten();
     }
 
-    /** Members that only lacked room catch up. */
+    /** Frees the full disks, and waits until their members have caught up. */
     private void makeRoom(final long core)
     {
         final long full = fullDisksBeside(core);
@@ -250,7 +253,7 @@ public final class SimRun
         return Math.max(0, last - leastDecided);
     }
 
-    /** The time starts again with every slot that a lagging member gains: a long hole takes as long as it takes. */
+    /** Waits for convergence. Any progress restarts the timeout, so a member may take long to fill a large hole. */
     void converge(final long core, final long healedNs)
     {
         long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
@@ -263,7 +266,7 @@ public final class SimRun
             }
             cluster.runUntil(cluster.events.nowNs() + options.timing().leaderTimeoutNs());
             final long before = gained;
-            // It falls when a member leaves, or comes anew.
+            // Progress can decrease when a member leaves or is replaced.
             gained = progressOf(core);
             if (gained > before)
             {
@@ -272,14 +275,14 @@ public final class SimRun
         }
     }
 
-    /** Links change no more: a leader of the core stays, and a leader without a quorum has stepped down. */
+    /** With stable links, checks that a leader in the core stays leader, and that one without a quorum steps down. */
     private void stayAtPeace(final long core)
     {
         final long timeoutNs = options.timing().leaderTimeoutNs();
-        // A link may still flap, and a member be met that has promised more.
+        // A link may still flap, and a member with a higher promise may still be discovered.
         cluster.runUntil(cluster.events.nowNs() + LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
         final boolean isLedByCore = cluster.membersOf(core).anyMatch(SimMember::leads);
-        // One that has decided nothing of its own yet knows no sessions that it could watch.
+        // A leader does not track session timeouts until it has decided an entry of its own.
         final boolean knowsSessions =
             cluster.membersOf(core).anyMatch(member -> member.leads() && member.replica().view().hasDecidedOwn());
         final long decidedBefore = cluster.membersOf(core)
@@ -299,7 +302,7 @@ public final class SimRun
         cluster.clients.checkForgotten(cluster.membersOf(core).map(member -> member.clientSide).toList());
         if (knowsSessions && elections == 0)
         {
-            // One that was admitted late may still read how sessions began that have ended since.
+            // A member that was admitted late may still be replaying sessions that have since been closed.
             cluster.membersOf(core).filter(member -> member.replica().decidedThrough() >= decidedBefore)
                 .forEach(member -> cluster.clients.checkSessions(member.replica().sessions().openSessions()));
         }

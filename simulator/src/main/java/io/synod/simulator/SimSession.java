@@ -22,8 +22,8 @@ import io.synod.simulator.check.Violation;
 import io.synod.transport.client.ReplyAdapter;
 
 /**
- * What a client sends its commands and queries with: the production core, session after session until the client ends.
- * Tells what becomes of each.
+ * Sends a client's commands and queries through the production core, opening new sessions as needed. Reports each
+ * outcome to the listener.
  */
 final class SimSession implements AckHandler
 {
@@ -34,7 +34,7 @@ final class SimSession implements AckHandler
     static final int WINDOW_REQUESTS = 8;
     private static final int REQUEST_HEADER_LENGTH = 64;
 
-    /** A command that was offered, by its number. It has ended when the client knows all that it will ever know. */
+    /** An offered command. It has ended once no further outcome can arrive for it. */
     private static final class Request
     {
         private final int number;
@@ -133,7 +133,7 @@ final class SimSession implements AckHandler
         core.wantReplies();
     }
 
-    /** Takes a command whose sequence is wanted, unless there is no session, or no room. */
+    /** Offers a command that needs only an acknowledgement. Returns false without a session or capacity. */
     boolean append(final int number, final byte[] command)
     {
         return add(core.offer(new UnsafeBuffer(command), 0, command.length), new Request(number, false));
@@ -175,7 +175,7 @@ final class SimSession implements AckHandler
         core.flush();
     }
 
-    /** Asks for the end of the session, and waits for nothing. */
+    /** Requests that the session be closed, without waiting for a response. */
     void close()
     {
         core.closeSession();
@@ -198,7 +198,7 @@ final class SimSession implements AckHandler
         return !queries.isEmpty();
     }
 
-    /** The client is no more, or does not listen any more: its commands have an unknown outcome. */
+    /** The client has crashed or closed. Fails all pending requests; commands have an unknown outcome. */
     void loseAll(final String reason)
     {
         final RuntimeException unknown = new UnknownOutcomeException(reason);

@@ -33,7 +33,7 @@ import io.synod.transport.SnapshotAdapter;
 import io.synod.transport.SnapshotEncoder;
 import io.synod.transport.client.Refusals;
 
-/** A member's snapshots on a simulated disk, and the production parts that take, send and get them. */
+/** A member's snapshots on a simulated disk, and the production components that take, send and receive them. */
 final class SimSnapshots extends SimPart
 {
     private static final int BACKUP_PART = 1 << 12;
@@ -65,12 +65,12 @@ final class SimSnapshots extends SimPart
         super(options, events, new SimRandom(options.seed(), "snapshots" + memberId));
         this.memberId = memberId;
         this.crashPoint = crashPoint;
-        // On every second cluster with small disks, nobody has set what is kept.
+        // Half of the clusters with small disks start without a retention setting.
         isTruncating = !options.disks().isLimited() || options.seed() % 2 == 0;
         disk = new SnapshotDisk(new Random(random.nextLong()), this::beforeOperation);
     }
 
-    /** A process that has died does nothing more, not even when its files are closed. */
+    /** Fails every disk operation after a crash, including those made while files are being closed. */
     private void beforeOperation()
     {
         if (isDead)
@@ -88,7 +88,7 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    /** Opens what the last life has left. */
+    /** Opens the snapshots that survived the last crash. */
     LogState open()
     {
         isDead = false;
@@ -99,7 +99,7 @@ final class SimSnapshots extends SimPart
         return SnapshotSections.newestLog(store);
     }
 
-    /** What the last life has left, and this one adds to. */
+    /** The snapshot store that was opened at the last start. */
     SnapshotStore store()
     {
         return store;
@@ -126,7 +126,7 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    /** Gives the running member other limits, which its later lives keep. */
+    /** Changes the limits of the running member. They also apply after restarts. */
     void alter(final RetentionSteps.Limits limits)
     {
         altered = limits;
@@ -172,7 +172,7 @@ final class SimSnapshots extends SimPart
         return length[0] <= 0 ? null : new UnsafeBuffer(backup.byteArray(), 0, (int)length[0]);
     }
 
-    /** Another thread writes a snapshot: it takes its time, and dies with the process. */
+    /** Simulates the thread that writes a snapshot: the job runs after a delay, unless the process crashes first. */
     private void write(final Runnable job)
     {
         final int mine = life;
@@ -192,7 +192,7 @@ final class SimSnapshots extends SimPart
         });
     }
 
-    /** An operator sets what is kept of the log. Counts from the next start on; false if it was set already. */
+    /** Sets the retention, which takes effect at the next start. Returns false if it was already set. */
     boolean setRetention()
     {
         final boolean isNew = !isTruncating;
@@ -205,7 +205,7 @@ final class SimSnapshots extends SimPart
         releases = ofAll;
     }
 
-    /** The application of this member needs old commands no longer. */
+    /** This member's application releases the commands up to this sequence. */
     void release(final long throughSequence)
     {
         keeper.release(throughSequence);
@@ -221,7 +221,7 @@ final class SimSnapshots extends SimPart
         return disk.used();
     }
 
-    /** The snapshots have the disk together with other files. */
+    /** Reduces the snapshots' capacity by the space that other files use on the same disk. */
     void share(final long othersLength)
     {
         disk.room(options.disks().size() - othersLength);
@@ -253,7 +253,7 @@ final class SimSnapshots extends SimPart
         return keeper.restNs();
     }
 
-    /** The disk keeps other bytes than were written, but of one snapshot at a time. */
+    /** Sometimes corrupts a new snapshot. At most one snapshot is corrupt at a time. */
     private void damageNewest()
     {
         final SnapshotInfo newest = store.list().isEmpty() ? null : store.list().get(0);
@@ -307,7 +307,7 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    /** The journal, as the production parts see it; checks that nothing is cut that snapshots do not stand for. */
+    /** The journal as the retention code sees it. Checks that only slots covered by snapshots are truncated. */
     private final class Kept implements KeptLog
     {
         @Override
@@ -343,7 +343,7 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionKeeping(final long bytes)
         {
-            // The pinned seeds without such limits were found with the paddings counted.
+            // Without altered limits, padding counts as log, because the pinned seeds were found that way.
             return isAltered() ? journal.mapped().positionKeeping(bytes) : tailPosition() - bytes;
         }
 
@@ -450,7 +450,10 @@ final class SimSnapshots extends SimPart
             return journal.firstSlotKept() > before;
         }
 
-        /** While the disk is full, and for limits that an operator has set, one sound snapshot is enough. */
+        /**
+         * Whether two snapshots cover the truncated slots. With a full disk or altered limits, one intact one is
+         * enough.
+         */
         private boolean isCovered(final boolean wasFull)
         {
             final List<SnapshotInfo> snapshots = store.list();

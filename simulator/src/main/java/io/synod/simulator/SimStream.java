@@ -7,12 +7,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * One direction of a link, as a stream of Aeron's is: frames arrive in the order in which they were sent, none twice;
- * it holds so many and no more; and what is lost is lost from some frame on.
+ * One direction of a link, modelled on an Aeron stream: ordered, without duplicates, and of bounded capacity. A loss
+ * always drops a suffix of the frames in flight.
  */
 final class SimStream
 {
-    /** A frame under way. If it is spoilt, its bytes are not those that were sent. */
+    /** A frame in flight. A spoilt frame has corrupted bytes. */
     record Frame(long arrivesNs, DirectBuffer bytes, boolean isSpoilt)
     {
     }
@@ -26,7 +26,7 @@ final class SimStream
         this.capacity = capacity;
     }
 
-    /** It holds at least this many frames from now on. */
+    /** Raises the capacity to at least this many frames. */
     void widen(final int newCapacity)
     {
         capacity = Math.max(capacity, newCapacity);
@@ -37,7 +37,7 @@ final class SimStream
         return inFlight.size() >= capacity;
     }
 
-    /** Sends a frame; there is room. */
+    /** Sends a frame and returns its arrival time. The stream must not be full. */
     long send(final byte[] bytes, final long arrivesNs)
     {
         lastArrivalNs = Math.max(lastArrivalNs, arrivesNs);
@@ -45,7 +45,7 @@ final class SimStream
         return lastArrivalNs;
     }
 
-    /** A frame goes ahead of the last one that was sent: that one with a wrong byte. */
+    /** Inserts a corrupted copy of the last frame before that frame. */
     void spoil(final SimRandom random)
     {
         final Frame good = inFlight.removeLast();
@@ -72,7 +72,7 @@ final class SimStream
         inFlight.remove();
     }
 
-    /** All frames but the oldest are lost. */
+    /** Drops all but the oldest {@code kept} frames. */
     void lose(final int kept)
     {
         while (inFlight.size() > kept)

@@ -6,7 +6,7 @@ import java.util.List;
 /** A client that submits commands to a hosted state machine, and waits for each answer. */
 final class SimSubmitter extends SimUser
 {
-    /** Of a command after which the client sends others at once, and then does not listen for a while. */
+    /** The probability that the client sends a burst of commands and then stops polling for a while. */
     private static final double IS_DEAF = 0.1;
 
     private final List<byte[]> commands;
@@ -45,7 +45,7 @@ final class SimSubmitter extends SimUser
         session.flush();
         if (isDeaf && offered > before)
         {
-            // Whoever leads when it comes back has to have the answers.
+            // The member that leads when the client resumes must have the answers.
             pause(random.exponential(2 * options.timing().leaderTimeoutNs()));
         }
     }

@@ -12,8 +12,9 @@ import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.ReplyAdapter;
 
 /**
- * A client that reads: the production core of one, polled now and then. It begins at the start, or ahead; takes much or
- * little at a time; stands still, or dies, and another comes. If it has a name, that one goes on where it stopped.
+ * A subscribing client: the production subscriber core, polled at intervals with varying limits. It begins at the start
+ * of the log or later, and may pause, or crash and be replaced. If it has a name, the replacement resumes at the saved
+ * position.
  */
 final class SimSubscriber extends SimPolled implements CommandHandler
 {
@@ -23,7 +24,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     private final int maxRoom;
     /** Null without a name. */
     private final SimPlace place;
-    /** Null until a named one has found its place. */
+    /** Null until a named subscriber has looked up its position. */
     private SubscriberCore core;
     private ReplyAdapter answers;
     private CommandsAdapter commands;
@@ -77,7 +78,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
         }
     }
 
-    /** What was read or saved behind the backup is gone. */
+    /** Restarts the subscriber, because a restore loses what was read or saved after the backup. */
     void restore()
     {
         if (place != null)
@@ -114,7 +115,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
         }
     }
 
-    /** Whether it has read what there is; one that began ahead may wait there. */
+    /** Whether it has read the whole log, or is waiting at a start position beyond the end. */
     boolean isAtEnd()
     {
         return core != null && expected > clients.order.commandCount();

@@ -51,7 +51,7 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
         return periodNs != 0;
     }
 
-    /** An interrupt would hit the simulation. */
+    /** Never interrupts, because the task runs on the simulation's only thread. */
     @Override
     public boolean cancel(final boolean mayInterruptIfRunning)
     {

@@ -3,13 +3,13 @@ package io.synod.simulator;
 
 
 
-/** A client of a hosted state machine: polls its production core now and then. */
+/** A client of a hosted state machine, which polls its production core at random intervals. */
 abstract class SimUser extends SimPolled
 {
     final int client;
     final Application application;
     SimSession session;
-    /** Mean time between two things to ask, so that they are spread over the faults. */
+    /** Mean time between two requests, chosen to spread them over the fault phase. */
     private final long paceNs;
     private long dueNs;
 
@@ -43,7 +43,7 @@ abstract class SimUser extends SimPolled
         return !isDone && options.clients().faults() > 0;
     }
 
-    /** Returns whether it is time for the next thing to ask, and if so sets the time of the one after it. */
+    /** Returns whether the next request is due, and if so schedules the one after it. */
     boolean tryBegin()
     {
         if (!isDone && events.nowNs() < dueNs)
@@ -54,10 +54,10 @@ abstract class SimUser extends SimPolled
         return true;
     }
 
-    /** Whether all is asked and answered, so that there is no more to do. */
+    /** Whether all requests have been sent and answered. */
     abstract boolean isAtEnd();
 
-    /** Begins a new session, over new ways to the members. */
+    /** Begins a new session over new links. */
     abstract void appear();
 
     @Override
@@ -77,7 +77,7 @@ abstract class SimUser extends SimPolled
         return "client " + client + links.describe(session.members());
     }
 
-    /** New ways to the members; calm ones if faults are over. */
+    /** Creates new links to the members. They are reliable if the fault phase is over. */
     void connect()
     {
         links = clients.newLinks(random);

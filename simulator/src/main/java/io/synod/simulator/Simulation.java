@@ -6,7 +6,7 @@ import java.util.function.IntPredicate;
 
 import io.synod.annotation.Internal;
 
-/** The name under which {@link SimRun} was released: programs that call it go on working. */
+/** The released name of {@link SimRun}, kept for compatibility. */
 @Internal
 public final class Simulation
 {

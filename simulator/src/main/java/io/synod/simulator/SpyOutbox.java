@@ -8,7 +8,7 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 import io.synod.simulator.check.MemberChecker;
 
-/** Passes messages on, on a machine that may die at each, and has those that vouch for state checked. */
+/** An outbox that may crash the member at each send, and that checks promises and accepts against durable state. */
 record SpyOutbox(
     int memberId,
     Outbox outbox,

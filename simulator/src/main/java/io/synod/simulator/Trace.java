@@ -15,11 +15,13 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
 /**
- * What happened, as a number that two equal runs share, and on wish as one JSON line a step. {@code "t"} is virtual
- * time in nanoseconds, {@code "m"} the member, {@code "a"} the action: Campaign, Promise, Lead, Propose, Accept,
- * Decide, Learn, Fill and Crash are those of the model in {@code docs/internals/spec}; Durable, SendPromise,
- * SendAccepted, Mark and Start say when state may be spoken of; names in capitals are faults; the first line, Options,
- * names members and quorums. The fields are listed in {@code docs/internals/simulator.md}.
+ * Records a run as a digest, which is equal for equal runs, and optionally as one JSON line per step. {@code "t"} is
+ * virtual time in nanoseconds, {@code "m"} the member, and {@code "a"} the action.
+ * <p>
+ * Campaign, Promise, Lead, Propose, Accept, Decide, Learn, Fill and Crash are the actions of the model in
+ * {@code docs/internals/spec}. Durable, SendPromise, SendAccepted, Mark and Start show when state is durable and when
+ * it is reported. Names in capitals are faults. The first line, Options, lists members and quorums. The fields are
+ * described in {@code docs/internals/simulator.md}.
  */
 @Internal
 public final class Trace
@@ -39,7 +41,7 @@ public final class Trace
         this.lines = lines;
     }
 
-    /** A number that says what happened: FNV-1a over every step and every frame. */
+    /** The FNV-1a hash of every step and every frame. */
     public long digest()
     {
         return digest;
@@ -57,7 +59,6 @@ public final class Trace
             membership.quorum().phase1(), "q2", membership.quorum().phase2());
     }
 
-    /** A fault. */
     void fault(final Fault fault)
     {
         mix(fault.number());
@@ -156,7 +157,7 @@ public final class Trace
         mix(hash);
     }
 
-    /** After a step: where the member stands. */
+    /** Adds the member's state after a step to the digest. */
     void state(final int memberId, final Replica replica)
     {
         final ReplicaView view = replica.view();
@@ -165,7 +166,7 @@ public final class Trace
         mix(events.nowNs());
     }
 
-    /** A leader's own fresh entry, as against one that it accepts from itself or others again. */
+    /** Whether the record is a leader's own new proposal, rather than an entry that it accepts or recovers. */
     private static boolean isProposal(final int memberId, final MemoryRecord record)
     {
         return record.originBallot() == record.ballot() && Ballot.memberId(record.ballot()) == memberId;

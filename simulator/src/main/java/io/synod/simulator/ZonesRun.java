@@ -100,7 +100,7 @@ public final class ZonesRun
             .map(node -> "node " + node.id + " has not reported its zone").findFirst().orElse(null);
     }
 
-    /** Z1. */
+    /** Checks rule Z1: moving a replica never concentrates a log in one zone. */
     private void watchPlacements()
     {
         whole.events.after(LOOK_NS, this::watchPlacements);
@@ -135,7 +135,7 @@ public final class ZonesRun
             .orElseGet(this::unreportedZone);
     }
 
-    /** Z5. */
+    /** Checks rule Z5: the warnings name exactly the logs that would not survive the loss of a zone. */
     private void checkWarnings()
     {
         final Roll nodes = new Roll(1, whole.membership().voters(), MemberSet.EMPTY);
@@ -146,7 +146,7 @@ public final class ZonesRun
             "Z5", "the warnings about zones are wrong for a log", entry.id()));
     }
 
-    /** Z2 and Z3. */
+    /** Shuts down a zone. Checks that logs still accept commands (Z2), under a leader with the best priority (Z3). */
     private void loseZone(final String zone)
     {
         final long voters = whole.membership().voters();

@@ -16,8 +16,8 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 
 /**
- * The truth that no member has: which value was ever accepted at which ballot, and what is chosen because a phase-2
- * quorum of voters has it durably at one ballot. Checks I1, I4, I5, I7 and I8 as it grows.
+ * The global view that no member has: which value was accepted at which ballot, and which is chosen because a phase-2
+ * quorum of voters has durably accepted it at one ballot. Checks I1, I4, I5, I7 and I8 on every update.
  */
 public final class ChosenLog
 {
@@ -99,7 +99,7 @@ public final class ChosenLog
         return changes.size() - 1;
     }
 
-    /** Whether the last membership that is chosen has a member, in this incarnation. */
+    /** Whether the last chosen membership contains this incarnation of a member. */
     public boolean names(final int memberId, final long digest)
     {
         final Change last = changes.get(changes.size() - 1);
@@ -122,14 +122,14 @@ public final class ChosenLog
         onVote(memberId, 0, ballot, slot, originBallot);
     }
 
-    /** The same for a member that may have taken the place of one with the same id. */
+    /** As above, for a member that may have replaced another one with the same id. */
     public void onVote(
         final int memberId, final long digest, final long ballot, final long slot, final long originBallot)
     {
         final Change change = before(slot);
         if (digest != 0 && !change.names(memberId, digest))
         {
-            // I17: another incarnation than the one that votes for this slot.
+            // I17: only the incarnation in the slot's membership has a vote.
             return;
         }
         final long key = key(ballot, slot);
@@ -150,7 +150,7 @@ public final class ChosenLog
         decidedThrough = Math.max(decidedThrough, slot);
     }
 
-    /** The greatest slot that any member knew decided, or 0: all that any client was told is there. */
+    /** The greatest slot that any member has known to be decided, or 0. Covers everything acknowledged to clients. */
     public long decidedThrough()
     {
         return decidedThrough;
@@ -258,7 +258,7 @@ public final class ChosenLog
         decidedThrough = other.decidedThrough;
     }
 
-    /** New members go on from a backup that ends with {@code throughSlot}: whatever was proposed after it is gone. */
+    /** Continues from a backup that ends at {@code throughSlot}, and forgets all later proposals. */
     public void restore(final long throughSlot, final Group members)
     {
         for (long slot = throughSlot + 1; slot <= chosenThrough; slot++)

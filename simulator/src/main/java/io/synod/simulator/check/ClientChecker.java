@@ -9,8 +9,8 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
- * What clients do, against the order: a command is sent under one name only, nothing is in the order that was not sent,
- * and a session that was said to have ended has ended (I14).
+ * Checks clients against the total order (I14): a command is sent under only one session and request id, the order
+ * contains only commands that were sent, and a session reported as closed really is closed.
  */
 public final class ClientChecker
 {
@@ -36,7 +36,7 @@ public final class ClientChecker
             sessionId);
     }
 
-    /** The cluster was restored from a backup: sessions get numbers that others have had. */
+    /** The cluster was restored from a backup, so session ids may be reused. */
     public void restore()
     {
         sessionsEnded.clear();

@@ -10,8 +10,8 @@ import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 
 /**
- * One member's durable state, read off its durable records by rules written down a second time, and simply: what it has
- * promised, its chain, which value counts for a slot. Survives the member's crashes.
+ * A simple, independent model of one member's durable state, derived from its durable records: its promise, its chain,
+ * and its accepted value for each slot. Survives the member's crashes.
  */
 final class DurableMirror
 {
@@ -58,7 +58,7 @@ final class DurableMirror
             case SNAPSHOT -> onSnapshot(record.slot());
             default ->
             {
-                // A promise is its ballot.
+                // A promise only raises the ballot, which was done above.
             }
         }
     }
@@ -88,7 +88,7 @@ final class DurableMirror
         final long slot = record.slot();
         if (ballot == chainBallot)
         {
-            // One inside the chain replaces an entry that was damaged.
+            // An accept inside the chain replaces a damaged entry.
             if (slot > acceptedThrough + 1)
             {
                 chainFrom = slot;

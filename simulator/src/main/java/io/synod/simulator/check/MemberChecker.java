@@ -12,7 +12,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
-/** Watches one member, over all its lives. */
+/** Checks one member, across all its restarts. */
 public final class MemberChecker
 {
     /** Told when a member begins to lead. */
@@ -40,8 +40,8 @@ public final class MemberChecker
     private long ledBefore;
 
     /**
-     * A checker of a member that has not started yet. All members share {@code runOfBallot}: in which life of its owner
-     * a ballot was used.
+     * Creates a checker for a member that has not started yet. All members share {@code runOfBallot}, which records
+     * between which two restarts of its owner each ballot was used.
      */
     public MemberChecker(
         final int memberId,
@@ -53,7 +53,7 @@ public final class MemberChecker
         this(memberId, 0, 0, chosen, order, runOfBallot, leads);
     }
 
-    /** The same for a member that may have taken the place of others: {@code incarnation} had this id before. */
+    /** As above, for a replacement member. {@code incarnation} is the number of earlier members with this id. */
     public MemberChecker(
         final int memberId,
         final int incarnation,
@@ -106,8 +106,8 @@ public final class MemberChecker
     }
 
     /**
-     * The member has started again from what its disk holds, all of which was given to {@link #onDurable}.
-     * {@code installed} is the snapshot that it installed at once, because its last life had not got that far; or null.
+     * The member has restarted from its disk, whose records have all been passed to {@link #onDurable}.
+     * {@code installed} is the snapshot whose interrupted installation it completed at startup, or null.
      */
     public void onStart(final Replica replica, final MemoryRecord installed)
     {
@@ -208,8 +208,8 @@ public final class MemberChecker
     }
 
     /**
-     * Whether another incarnation has only asked for promises at a ballot: nobody holds anything of it, so a new one,
-     * which may not have heard of it, does no harm with the same number.
+     * Whether a previous incarnation used this ballot only to prepare. Nothing was accepted at it then, so a new
+     * incarnation, which may not know of it, can safely reuse it.
      */
     private boolean wasOnlyPreparedByOther(final long ballot, final long before, final long life)
     {
@@ -227,7 +227,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /** The member vouches for its chain, up to and including {@code acceptedThrough}. */
+    /** The member acknowledges its chain through {@code acceptedThrough}, which must be durable. */
     public void onSendAccepted(final long ballot, final long acceptedThrough)
     {
         Violation.check(mirror.acceptedThroughAt(ballot) >= acceptedThrough, "I6",
@@ -235,7 +235,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /** The member vouches for its chain, up to and including {@code acceptedThrough}: all of that can be read. */
+    /** The member acknowledges its chain through {@code acceptedThrough}, which must all be readable. */
     public void onVouched(final long ballot, final long acceptedThrough, final Journal journal)
     {
         if (ballot != mirror.chainBallot())

@@ -18,9 +18,13 @@ import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
- * The total order as clients see it, from the first member that decides each slot: sequences dense, each request once,
- * first in first out for each session, time never backwards (I12); the same table of sessions at the same slot on every
- * member (I13); what clients were told (I14); and that an entry tells of each restore (I19).
+ * The total order as clients see it, built from the first member that decides each slot. Checks that:
+ * <ul>
+ * <li>sequences are dense, each session's requests appear once and in order, and time never decreases (I12);
+ * <li>all members have the same session table at the same slot (I13);
+ * <li>acknowledgements match the order (I14);
+ * <li>an entry marks each restore (I19).
+ * </ul>
  */
 public final class OrderChecker
 {
@@ -30,9 +34,9 @@ public final class OrderChecker
     private final List<MemoryRecord> records = new ArrayList<>();
     private final IntArrayList offsets = new IntArrayList();
     private final Set<Long> seen = new HashSet<>();
-    /** Of all slots. */
+    /** The decided record of every slot. */
     private final List<MemoryRecord> decided = new ArrayList<>();
-    /** The first slots behind backups. */
+    /** The first slot after each backup that was restored. */
     private final Set<Long> restored = new HashSet<>();
     private final PositionChecker positions = new PositionChecker();
     private final ProducerChecker producers = new ProducerChecker();
@@ -41,19 +45,19 @@ public final class OrderChecker
     /** Whether each command begins with a number that no other has. */
     private final boolean isNumbered;
 
-    /** For commands that each begin with a number of their own. */
+    /** Creates a checker for commands that each begin with a unique number. */
     public OrderChecker()
     {
         this(true);
     }
 
-    /** For any commands. They are numbered if each begins with eight bytes that no other begins with. */
+    /** Creates a checker. With {@code isNumbered}, the first eight bytes of each command are unique. */
     public OrderChecker(final boolean isNumbered)
     {
         this.isNumbered = isNumbered;
     }
 
-    /** What tells a command from all others: its own number, or its place in its session. */
+    /** A command's unique id: the number that it begins with, or else its session and request id. */
     long numberOf(final long sessionId, final long requestId, final DirectBuffer buffer, final int offset)
     {
         return isNumbered ? buffer.getLong(offset) : sessionId << 32 | requestId;
@@ -99,7 +103,7 @@ public final class OrderChecker
         restored.addAll(other.restored);
     }
 
-    /** New members go on from a backup that ends with {@code throughSlot}: what was decided after it is gone. */
+    /** Continues from a backup that ends at {@code throughSlot}, and forgets all later decisions. */
     public void restore(final long throughSlot)
     {
         final List<MemoryRecord> kept = List.copyOf(decided.subList(0, (int)throughSlot));
@@ -174,7 +178,7 @@ public final class OrderChecker
         return before == null;
     }
 
-    /** The first member to get so far: its table against what the order itself says. */
+    /** Compares the session table of the first member that reaches a slot with the table derived from the order. */
     private void checkSessions(final int memberId, final long slot, final SessionTable sessions)
     {
         Violation.check(
@@ -227,7 +231,7 @@ public final class OrderChecker
         return true;
     }
 
-    /** Whether, by the order, a session was open once and no longer is. Its id is the slot of its first entry. */
+    /** Whether a session is closed according to the order. A session's id is the slot that opened it. */
     public boolean isClosed(final long sessionId)
     {
         return sessionId <= slots && !lastRequestOf.containsKey(sessionId);

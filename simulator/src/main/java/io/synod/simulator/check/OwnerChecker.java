@@ -22,7 +22,7 @@ public final class OwnerChecker
     }
 
     private final Map<Proposed, String> clients = new HashMap<>();
-    /** The clients that an administrator has named, and those for whom that is in the log. */
+    /** The clients to which an administrator has assigned the name, and those whose assignment is in the log. */
     private final Set<String> heirs = new HashSet<>();
     private final Set<String> served = new HashSet<>();
     private String owner = "";

@@ -12,7 +12,7 @@ import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.OwnerRecord;
 import io.synod.session.SavedPositions;
 
-/** The positions of named subscriptions, by rules of its own: the same at the same slot on every member (I15). */
+/** Models the positions of named subscriptions independently, and checks every member against that (I15). */
 public final class PositionChecker
 {
     private final Map<String, Long> positions = new HashMap<>();
@@ -88,7 +88,7 @@ public final class PositionChecker
         }
     }
 
-    /** Where a subscription goes on, by the order; 0 if there is no such name. */
+    /** A subscription's position according to the order; 0 if there is no such name. */
     public long positionOf(final String name)
     {
         return positions.getOrDefault(name, 0L);

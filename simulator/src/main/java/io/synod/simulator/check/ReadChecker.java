@@ -5,8 +5,8 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 
 /**
- * Reads at one member, one after the other, whenever it leads or thinks so. A read that is confirmed must see all that
- * anybody knew decided when it began (I18).
+ * Issues one read after another at a member while it believes that it leads. A confirmed read must see every slot that
+ * any member knew to be decided when the read began (I18).
  */
 public final class ReadChecker
 {
@@ -17,7 +17,6 @@ public final class ReadChecker
     private long slot;
     private long knownBefore;
 
-    /** No read is under way. */
     public ReadChecker(final int memberId, final ChosenLog chosen)
     {
         this.memberId = memberId;
@@ -30,7 +29,7 @@ public final class ReadChecker
         read = 0;
     }
 
-    /** After a step of the member: looks at the read under way, or begins one. */
+    /** Runs after each step of the member: checks the read in flight, or begins one. */
     public void work(final Replica replica)
     {
         if (read > 0 && (replica.role() != Role.LEADER || replica.leaderBallot() != ballot))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.check;
 
-/** Something that must hold does not. */
+/** An invariant is violated. */
 public final class Violation extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ public final class Violation extends RuntimeException
         return invariant;
     }
 
-    /** Throws unless something holds. The numbers go into the message. */
+    /** Throws a violation unless {@code holds} is true. The numbers are added to the message. */
     public static void check(final boolean holds, final String invariant, final String what, final long... numbers)
     {
         if (!holds)

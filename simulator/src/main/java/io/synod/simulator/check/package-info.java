@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What must hold, watched from outside: an independent reading of journals and messages, with its own small model of
- * each acceptor's durable state. Names of invariants are those of {@code docs/internals/protocol-invariants.md} 9.
+ * Checks the invariants from outside the members, by reading their journals and messages into an independent model of
+ * each acceptor's durable state. Invariants are named as in {@code docs/internals/protocol-invariants.md} 9.
  *
  * <pre>
  *   records appended, made durable --&gt; DurableMirror (one a member) --votes--&gt; ChosenLog (the truth)
