@@ -107,7 +107,8 @@ final class AppendReader
     }
 
     /**
-     * The first request that was not accepted yet; {@link #NOTHING} if it is above this batch, and so of another frame.
+     * The first request that has not been accepted yet; {@link #NOTHING} if it lies beyond this batch, in another
+     * frame.
      */
     private long heldWithin(final long connectionId, final int count)
     {

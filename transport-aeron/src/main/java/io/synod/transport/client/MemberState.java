@@ -33,8 +33,8 @@ public final class MemberState
     }
 
     /**
-     * Sets the limits of the cluster: the silence after which a session expires, the bytes of the longest command, and
-     * the greatest number of unanswered requests of a session.
+     * Sets the cluster's limits: the session timeout, the maximum command length in bytes, and the maximum number of
+     * requests in flight per session.
      */
     public MemberState limits(
         final long newSessionTimeoutNs, final int newMaxCommandLength, final int newMaxInFlight)
@@ -65,8 +65,8 @@ public final class MemberState
     }
 
     /**
-     * Sets which cluster the member belongs to: each that was formed has another number, even with the same name and
-     * addresses.
+     * Sets the cluster's formation, a number that differs each time that a cluster is formed, even with the same name
+     * and addresses.
      */
     public MemberState formation(final long newFormation)
     {

@@ -7,8 +7,8 @@ import io.synod.annotation.Internal;
 import io.synod.session.ProducerState;
 
 /**
- * Takes the answers of members: {@code onAcks} gets what {@link ReplyOutbox#sendAcks} sent, and so on for each
- * message, with the same arguments and the id of the member.
+ * Receives members' responses on the client. Each method matches one of {@link ReplyOutbox}, such as {@code onAcks} and
+ * {@link ReplyOutbox#sendAcks}, and has the same arguments plus the member's id.
  */
 @Internal
 public interface ReplyInbox
@@ -64,7 +64,7 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
-    /** Gets each part of a long answer, in order; but some may be missing. */
+    /** Called with the parts of a long result, in order. Some parts may be missing. */
     default void onAnswerPart(final int memberId, final AnswerPart part)
     {
         // Only clients that want answers of a state machine need this.
@@ -131,7 +131,7 @@ public interface ReplyInbox
         // Only clients that send such a request need this.
     }
 
-    /** Members of earlier releases answer before the change is decided, and do not say when it is. */
+    /** Members of earlier releases respond before the change is decided, and send nothing when it is. */
     default void onMemberChanged(
         final int memberId, final long nonce, final long result, final boolean isDecided)
     {

@@ -7,13 +7,13 @@ import io.synod.annotation.Internal;
 import io.synod.session.ProducerState;
 
 /**
- * Sends the answers of a member to one client. A call returns false if there is no room now: nothing was sent.
- * Arguments are copied before the call returns. {@link ReplyInbox} takes them at the client.
+ * Sends a member's responses to one client, where {@link ReplyInbox} receives them. Under back pressure, a method sends
+ * nothing and returns false. Arguments are copied before the call returns.
  */
 @Internal
 public interface ReplyOutbox
 {
-    /** Sends the present leader and the limits of the cluster. */
+    /** Sends the current leader and the cluster's limits. */
     boolean sendMemberState(MemberState state);
 
     /** Answers a request to open a session with its id, or a negative code of {@code Proposal}. */
@@ -28,10 +28,10 @@ public interface ReplyOutbox
     /** Acknowledges decided requests, at least one. */
     boolean sendAcks(AckRuns runs);
 
-    /** Refuses a request that is out of order, and tells the id of the next one that would be accepted. */
+    /** Refuses a request that is out of order, and reports the next request id that would be accepted. */
     boolean sendExpected(long sessionId, long requestId);
 
-    /** Tells that a session is not open, for a reason of {@link SessionEnd}. */
+    /** Reports that a session is not open. The reason is one of {@link SessionEnd}. */
     boolean sendSessionClosed(long sessionId, int reason);
 
     /** Sends the result of a command from the state machine, which may be empty. */
@@ -48,10 +48,7 @@ public interface ReplyOutbox
         return true;
     }
 
-    /**
-     * Sends something that is wrong with this member, with a cause as {@link Alarm#causeOf} makes it. Its status
-     * follows.
-     */
+    /** Sends an alarm of this member, with a cause made by {@link Alarm#causeOf}. Its status follows. */
     default boolean sendAlarm(final long nonce, final Alarm alarm)
     {
         // Only implementations that send over a network need this.
@@ -86,7 +83,7 @@ public interface ReplyOutbox
         return true;
     }
 
-    /** Sends what this member keeps of the log. Its status follows. */
+    /** Sends the state of this member's journal and snapshots. Its status follows. */
     default boolean sendLogStatus(final long nonce, final LogStatus status)
     {
         // Only implementations that send over a network need this.
@@ -94,8 +91,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Sends what the state machine answers to a query. The result is the sequence of the last command that the state
-     * has, or a code of {@link MachineReplies}.
+     * Sends the state machine's answer to a query. {@code result} is the sequence of the last applied command, or a
+     * code of {@link MachineReplies}.
      */
     default boolean sendMachineAnswer(
         final long nonce, final long result, final DirectBuffer buffer, final int offset, final int length)
@@ -105,8 +102,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * The bytes of the longest answer of a state machine that is sent whole. Longer ones are sent in parts of at least
-     * this length.
+     * The maximum length in bytes of a result that is sent whole. Longer ones are sent in parts of at least this
+     * length.
      */
     default int maxWholeReply()
     {
@@ -114,8 +111,7 @@ public interface ReplyOutbox
     }
 
     /**
-     * Sends a part of a long answer of the state machine. Only to clients that speak version
-     * {@link MachineReplies#PARTS_SINCE_VERSION}.
+     * Sends a part of a long result. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
     default boolean sendAnswerPart(final AnswerPart part)
     {
@@ -124,8 +120,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Tells that answers of the state machine through a request are no longer kept: those that the client lacks are
-     * lost. Only to clients as above.
+     * Reports that the results up to a request have been discarded, so any that the client lacks are lost. The client
+     * must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
     default boolean sendAnswersLost(final long sessionId, final long throughRequest)
     {
@@ -133,7 +129,7 @@ public interface ReplyOutbox
         return true;
     }
 
-    /** Tells where a subscription starts, or that the member is still looking. */
+    /** Reports where a subscription starts, or that the member is still searching. */
     default boolean sendStartFound(final long nonce, final StartFound found)
     {
         // Only implementations that send over a network need this.
@@ -148,8 +144,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Tells where a named subscription goes on. The result is 0, or a code of {@code Proposal} that says why it was not
-     * saved.
+     * Sends a named subscription's position. {@code result} is 0, or a code of {@code Proposal} that says why it was
+     * not saved.
      */
     boolean sendSavedPosition(long nonce, SavedPosition position, long result);
 
@@ -164,8 +160,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Tells who the members are, as this one knows them, if that has changed since the cluster was formed. The
-     * addresses have at most {@link MemberStatus#MAX_LIST_LENGTH} characters.
+     * Sends the membership as this member knows it, if it has changed since the cluster was formed. The addresses have
+     * at most {@link MemberStatus#MAX_LIST_LENGTH} characters.
      */
     default boolean sendClusterMembers(final ClusterMembers members)
     {

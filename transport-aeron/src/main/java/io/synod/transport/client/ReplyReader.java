@@ -501,7 +501,7 @@ final class ReplyReader
         {
             return FrameError.SEQUENCE;
         }
-        // The client takes memory for the whole answer.
+        // Bounded, because the client allocates memory for the whole result.
         if (part.totalLength() < 1 || part.totalLength() > MachineReplies.MAX_LENGTH)
         {
             return FrameError.RANGE;

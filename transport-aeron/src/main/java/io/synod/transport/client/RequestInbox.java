@@ -7,8 +7,8 @@ import io.synod.annotation.Internal;
 import io.synod.session.ProducerClaim;
 
 /**
- * Takes the requests of clients: {@code onConnect} gets what {@link RequestOutbox#sendConnect} sent, and so on for each
- * message, with the same arguments and the id of the connection.
+ * Receives clients' requests on the member. Each method matches one of {@link RequestOutbox}, such as {@code onConnect}
+ * and {@link RequestOutbox#sendConnect}, and has the same arguments plus the connection id.
  */
 @Internal
 public interface RequestInbox
@@ -25,7 +25,7 @@ public interface RequestInbox
     /** The id that asks for no copy, but records that a whole backup was written. An empty part acknowledges it. */
     long BACKUP_CONFIRMATION = 1L << 49;
 
-    /** A client asks to be answered. It speaks this version of the schema, and must not be sent what is newer. */
+    /** A client connects. It supports this schema version, and must not be sent newer messages. */
     void onConnect(
         long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
 
@@ -36,9 +36,9 @@ public interface RequestInbox
     void onOpenSession(long connectionId, long nonce);
 
     /**
-     * Takes a command to append. It may be empty, and is valid only during the call; the request id is at least 1.
-     * Returns false if there is no room now: nothing was done, and the same frame must be passed again later, before
-     * any later one of the same link.
+     * Receives a command to append. It may be empty, and is valid only during the call. The request id is at least 1.
+     * Returns false, with no effect, if there is no capacity now. The same frame must then be passed again, before any
+     * later frame of the same link.
      */
     boolean onAppend(
         long connectionId, long sessionId, long requestId, DirectBuffer buffer, int offset, int length);

@@ -16,9 +16,9 @@ import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 
 /**
- * Which requests a member must get in the order in which a client sends them: those that make up a session. All others
- * have a stream of their own, because a leader whose disk is slow leaves commands in their stream. Keep-alives and
- * queries that waited behind them would make the client look for another leader.
+ * Determines which requests must reach a member in order: those that make up a session. All others use a separate
+ * stream, because a leader with a slow disk leaves commands waiting in theirs. If keep-alives and queries queued behind
+ * these commands, the client would look for another leader.
  */
 @Internal
 public final class RequestOrder

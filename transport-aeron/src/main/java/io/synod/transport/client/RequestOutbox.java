@@ -7,17 +7,16 @@ import io.synod.annotation.Internal;
 import io.synod.session.ProducerClaim;
 
 /**
- * Sends the requests of a client to one member. A call returns false if there is no room now: nothing was sent, and the
- * caller tries again later. Requests may get lost if the member fails, but none arrives twice or out of order.
- * {@link RequestInbox} takes them at the member.
+ * Sends a client's requests to one member, where {@link RequestInbox} receives them. Under back pressure, a method
+ * sends nothing and returns false, and the caller retries later. Requests may be lost if the member fails, but none
+ * arrives twice or out of order.
  */
 @Internal
 public interface RequestOutbox
 {
     /**
-     * Connects to the member and tells it the client's Aeron channel, in at most
-     * {@link RequestInbox#MAX_CHANNEL_LENGTH} characters of ASCII, and the streams on it for answers and commands. To
-     * be repeated until an answer comes; repeating it has no other effect.
+     * Connects to the member. Passes the client's Aeron channel, in at most {@link RequestInbox#MAX_CHANNEL_LENGTH}
+     * ASCII characters, and its stream ids for replies and commands. Idempotent: repeat it until a response arrives.
      */
     boolean sendConnect(int repliesStreamId, int commandsStreamId, String responseChannel);
 
@@ -56,8 +55,8 @@ public interface RequestOutbox
     boolean sendCloseSession(long sessionId);
 
     /**
-     * Subscribes to all commands from a sequence on. If the subscription exists, it goes on from that sequence. The
-     * client chooses the id; id and sequence are at least 1.
+     * Subscribes to all commands from a sequence on. An existing subscription is moved to that sequence. The client
+     * chooses the id. The id and the sequence are at least 1.
      */
     boolean sendSubscribe(long subscriptionId, long fromSequence);
 
@@ -74,8 +73,8 @@ public interface RequestOutbox
     boolean sendAskStatus(long nonce);
 
     /**
-     * Asks the member to take a snapshot. To be repeated with the same nonce until it is written: each request is
-     * answered at once.
+     * Asks the member to take a snapshot. Each request is answered immediately, so poll with the same nonce until the
+     * snapshot is written.
      */
     default boolean sendTakeSnapshot(final long nonce)
     {
@@ -113,13 +112,13 @@ public interface RequestOutbox
     boolean sendAskPosition(long nonce, String after);
 
     /**
-     * Asks the leader for each answer of the state machine to this session: those that it has given already, and from
-     * now on also an empty one where the machine gives none. The request id is the first one whose answer is missing.
+     * Asks the leader for all of this session's results: those already produced, and from now on also an empty one
+     * whenever the state machine gives none. {@code requestId} is the first request whose result is missing.
      */
     boolean sendAskAnswers(long sessionId, long requestId);
 
     /**
-     * Asks the state machine of a member. The state must have the command {@code leastSequence}, which may also be 0
+     * Queries a member's state machine. The state must include the command {@code leastSequence}, which may also be 0
      * for any state, or {@link MachineReplies#LATEST}.
      */
     boolean sendAskMachine(long nonce, long leastSequence, DirectBuffer query, int offset, int length);
