@@ -64,7 +64,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     private static final long MIN_RATE = 1L << 16;
     private static final long MAX_RATE = 1L << 40;
 
-    /** Reads how much may be copied in a second. */
+    /** Parses a rate in bytes per second. */
     static final class RateOption implements ITypeConverter<Long>
     {
         @Override
@@ -201,7 +201,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         {
             throw new IOException("member " + memberId + " does not respond; run 'synod doctor' to find the cause");
         }
-        // The number of logs in a status may be out of date, so only the option counts.
+        // The number of logs in a status may be stale, so check only whether named logs are enabled.
         final boolean isSet = !names.isEmpty() ||
             (!isMainOnly && answers.stream().anyMatch(answer -> answer.status().namedLogs != null));
         try (ClusterBackup backup = new ClusterBackup(present,

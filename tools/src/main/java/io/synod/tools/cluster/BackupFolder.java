@@ -28,13 +28,13 @@ record BackupFolder(Path directory, String clusterName, int kept)
     private static final String SUFFIX = ".synod";
     private static final String INCOMPLETE = ".incomplete";
 
-    /** The name of an incomplete backup that must not be taken for a complete one, or take its place. */
+    /** The name for an incomplete backup, so that it is not mistaken for a complete one and does not replace one. */
     static Path incomplete(final Path file)
     {
         return file.resolveSibling(file.getFileName() + INCOMPLETE);
     }
 
-    /** A cluster's name may have a slash. */
+    /** The prefix of the file names. It is URL-encoded, because a cluster's name may contain a slash. */
     private String prefix()
     {
         return URLEncoder.encode(clusterName, StandardCharsets.UTF_8) + "-";

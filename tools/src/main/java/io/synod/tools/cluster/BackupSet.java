@@ -44,7 +44,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
     private static final String WARNING = "warning ";
     private static final Pattern FILE = Pattern.compile("([0-9]+\\.synod(\\.new)?|manifest(\\.tmp)?)");
 
-    /** Whether the ends of the logs fit together. */
+    /** Whether the logs end at mutually consistent points. */
     enum Cut
     {
         /** The logs end at one consistent point, or exchange no messages. */
@@ -59,7 +59,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
      * One log.
      *
      * @param through the last command to restore, or {@link Restore#ALL}.
-     * @param digest  of its file, which tells it from the files of other backups.
+     * @param digest  the digest of its file, which distinguishes it from the files of other backups.
      */
     record Log(int id, long through, long digest, String name, LogOptions options)
     {
@@ -87,7 +87,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
         return MAIN.equals(name) ? "the main log" : "log '" + name + "'";
     }
 
-    /** If not, a restore needs the operator's consent. */
+    /** Restoring an incomplete backup needs the operator's consent. */
     boolean isComplete()
     {
         return missing.isEmpty() && cut != Cut.NONE;
@@ -134,7 +134,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
     /** Deletes a whole or partial set. Fails if the directory holds other files, which it leaves. */
     static void delete(final Path directory) throws IOException
     {
-        // First, so that what is left after a crash is not taken for a whole set.
+        // Delete the manifest first, so that what a crash leaves is not mistaken for a complete set.
         Files.deleteIfExists(directory.resolve(MANIFEST));
         try (DirectoryStream<Path> files =
             Files.newDirectoryStream(directory, file -> FILE.matcher(file.getFileName().toString()).matches()))
@@ -169,7 +169,7 @@ record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing,
         return String.join("\n", lines) + "\n";
     }
 
-    /** Release 0.1.0 would restore the log without them, or without understanding them. */
+    /** Whether a log has options that release 0.1.0 would drop or misunderstand in a restore. */
     private static boolean hasNewOptions(final LogOptions options)
     {
         return options.retentionMaxBytes().isPresent() || options.leader().isPresent() ||

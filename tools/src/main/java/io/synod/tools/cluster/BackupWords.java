@@ -53,7 +53,7 @@ final class BackupWords
             .map(parts -> new TopicGap(parts.names().topic(), parts.missing())).toList();
     }
 
-    /** The messages of the first two exceptions are only the name of a file. */
+    /** Explains an error. The first two exception types have only a file name as their message. */
     static String reasonOf(final IOException problem)
     {
         if (problem instanceof AccessDeniedException)

@@ -28,11 +28,11 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * Takes one backup of a running cluster. The main log is copied like any other log, and a log that cannot be copied
- * does not keep the others from it. If logs exchange messages, it first takes a {@link BackupCut}.
+ * does not prevent copying the others. If logs exchange messages, it first takes a {@link BackupCut}.
  */
 final class ClusterBackup implements AutoCloseable
 {
-    /** A cut is tried this often, and further until the timeout. */
+    /** The minimum number of attempts at a cut. Attempts continue until the timeout. */
     private static final int ATTEMPTS = 3;
     private static final long PAUSE_MS = 200;
     private static final String NO_LEADER = "no leader: recently acknowledged commands may be missing";
@@ -112,7 +112,7 @@ final class ClusterBackup implements AutoCloseable
         }
         for (int i = 0; i < logs.size(); i++)
         {
-            // A copy must reach what its log holds now: after the cut, and after the copies of logs with positions.
+            // Refresh the log's end, so that the copy covers the cut and any positions in logs already copied.
             copy(logs.get(i), survey.refresh(logs.get(i), logs.subList(i + 1, logs.size())), output);
         }
         if (copied.isEmpty())

@@ -37,7 +37,7 @@ public final class ClusterOptions
     @Mixin
     private OptionSettings settings = new OptionSettings();
 
-    /** Options that only clients have. */
+    /** Matches the options that only clients have. */
     private static final String OF_CLIENTS = "responseHost|maxCommandLength|times\\..*";
 
     /** The options file and what overrides it, not yet parsed. */

@@ -3,7 +3,7 @@ package io.synod.tools.cluster;
 
 import picocli.CommandLine.Command;
 
-/** A command that only has others below it: by itself it shows which. */
+/** A command that only groups subcommands. Without one, it prints its usage. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 public abstract class CommandGroup extends ToolCommand implements Runnable
 {

@@ -106,7 +106,7 @@ final class ConsumeCommand extends TopicsTool
         }
         catch (final OutputClosed ex)
         {
-            // StandardOutput tells a closed pipe from a full disk.
+            // StandardOutput distinguishes a closed pipe from a full disk, and sets the exit code.
             return Exit.OK;
         }
     }

@@ -77,7 +77,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
     {
         final List<Answer> before;
         final ClientConfig present;
-        // Another client for each look: the media driver would drop one that does no work during a long pause.
+        // Use a new client for each poll: the media driver would drop one that is idle during a long pause.
         try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
         {
             before = admin.status(Duration.ofNanos(timeoutNs));
@@ -150,7 +150,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         return Exit.FINDING;
     }
 
-    /** A gap counts if it outlasts the pause, because a topic or store is created and dropped one log at a time. */
+    /** Reports only gaps that outlast the pause, because a topic or store is created and dropped one log at a time. */
     private List<Symptom> findMissingParts(final ClientConfig config, final boolean isOtherwiseHealthy)
         throws InterruptedException
     {
@@ -199,7 +199,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         }
     }
 
-    /** A member that goes on after an error is healthy, but whoever looks for a cause wants to know. */
+    /** Prints logged errors. A member that survived them is healthy, but they help an operator to find a cause. */
     private static void tellErrors(final List<Answer> now, final PrintWriter out)
     {
         for (final Answer answer : now)

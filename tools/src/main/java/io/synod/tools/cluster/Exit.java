@@ -7,7 +7,7 @@ public final class Exit
     /** Success. */
     public static final int OK = 0;
 
-    /** The command was run, but something is wrong: for instance a finding, or a command with an unknown outcome. */
+    /** The command ran, but found a problem, such as a symptom or an append with an unknown outcome. */
     public static final int FINDING = 1;
 
     /** Wrong options or configuration. */
@@ -16,7 +16,7 @@ public final class Exit
     /** No member answers. */
     public static final int UNREACHABLE = 3;
 
-    /** The member was removed from its cluster: it is not to be started again. */
+    /** The member was removed from its cluster, and must not be restarted. */
     public static final int REMOVED = 4;
 
     /** A backup lacks logs, or a consistent cut. */

@@ -18,7 +18,7 @@ public enum GatewayKind
 
     final String product;
     final String usualAddress;
-    /** What the members must host. */
+    /** The name of the state that the members must host, for messages. */
     final String state;
     @SuppressWarnings("ImmutableEnumChecker") // A declaration never changes once it is complete.
     final Option<String> listen;

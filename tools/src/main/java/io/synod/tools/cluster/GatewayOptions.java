@@ -81,7 +81,7 @@ public final class GatewayOptions
         return option;
     }
 
-    /** In the order of the manual. */
+    /** All options, in the order of the manual. */
     public static List<Option<?>> all()
     {
         return List.copyOf(ALL);

@@ -113,7 +113,9 @@ abstract class ImportCommand extends LogsTool
         }
     }
 
-    /** An even share of the replicas, or at least the largest log, and one upload. */
+    /**
+     * Estimates a member's need: an even share of the replicas, or the largest log if that is more, plus one upload.
+     */
     private static long neededBytes(final List<LogCopy> copies, final int members)
     {
         final long largest = copies.stream().mapToLong(copy -> copy.summary().length()).max().orElse(0);

@@ -17,7 +17,7 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
 import io.synod.transport.keys.Party;
 
-/** Makes the files that say who may speak to a cluster. */
+/** Creates and changes the key files that control access to a cluster. */
 @Command(
     name = "keys",
     description = {
@@ -39,7 +39,6 @@ public final class KeysCommand extends CommandGroup
         "consume=TOPIC to read without a group.";
     private static final String NEW_RELEASE = ". It needs release 0.2.0 or later on all members";
 
-    /** Makes the secret of a cluster. */
     @Command(
         name = "new",
         mixinStandardHelpOptions = true,
@@ -50,7 +49,6 @@ public final class KeysCommand extends CommandGroup
         return write(file, "copy it to all members, and start them with --keys", Keys.create());
     }
 
-    /** Makes the keys of a client. */
     @Command(
         name = "client",
         mixinStandardHelpOptions = true,
@@ -104,7 +102,6 @@ public final class KeysCommand extends CommandGroup
         }
     }
 
-    /** Shows what people may know of a file. */
     @Command(
         name = "show",
         mixinStandardHelpOptions = true,
@@ -122,7 +119,6 @@ public final class KeysCommand extends CommandGroup
         return Exit.OK;
     }
 
-    /** Adds a secret. */
     @Command(
         name = "renew",
         mixinStandardHelpOptions = true,
@@ -135,7 +131,6 @@ public final class KeysCommand extends CommandGroup
             "new credentials for the clients, then run 'synod keys retire'", KeyFile.renew(file));
     }
 
-    /** Removes old secrets. */
     @Command(
         name = "retire",
         mixinStandardHelpOptions = true,
@@ -148,7 +143,6 @@ public final class KeysCommand extends CommandGroup
             "clients with older credentials", KeyFile.retire(file));
     }
 
-    /** Ends the service for a client. */
     @Command(
         name = "withdraw",
         mixinStandardHelpOptions = true,
@@ -163,7 +157,6 @@ public final class KeysCommand extends CommandGroup
             "all members; they will then ignore this client", KeyFile.withdraw(file, name));
     }
 
-    /** Takes rights from a client. */
     @Command(
         name = "restrict",
         mixinStandardHelpOptions = true,
@@ -185,7 +178,6 @@ public final class KeysCommand extends CommandGroup
             tell(file, next, KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
     }
 
-    /** Prints a token for the status page. */
     @Command(
         name = "page-token",
         mixinStandardHelpOptions = true,

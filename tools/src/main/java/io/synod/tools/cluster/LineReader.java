@@ -11,7 +11,7 @@ final class LineReader
 {
     private static final int LONGEST = 16 << 20;
     private static final int CHUNK_LENGTH = 1 << 16;
-    /** Some editors begin a file with it. It is not a part of the first line. */
+    /** The byte order mark that some editors write at the start of a file. It is not part of the first line. */
     private static final byte[] UTF_8_MARK = {(byte)0xEF, (byte)0xBB, (byte)0xBF};
 
     private final InputStream in;
@@ -69,7 +69,7 @@ final class LineReader
         return line.toByteArray();
     }
 
-    /** Reads on if the chunk is used up. Returns false at the end of the stream. */
+    /** Reads the next chunk if this one is used up. Returns false at the end of the stream. */
     private boolean fill() throws IOException
     {
         if (position == limit && !isEnded)

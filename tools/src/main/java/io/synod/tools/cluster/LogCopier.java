@@ -47,7 +47,7 @@ final class LogCopier
     }
 
     /**
-     * Copies a log, at least up to a sequence and as far as the state says that it goes.
+     * Copies a log, at least up to {@code leastSequence} and up to the end that {@code state} reports.
      *
      * @throws IOException if the output cannot be written.
      */

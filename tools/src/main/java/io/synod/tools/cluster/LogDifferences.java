@@ -15,7 +15,9 @@ final class LogDifferences
     {
     }
 
-    /** The number of replicas is null unless the command line has it, which it may also with the default value. */
+    /**
+     * Lists the differences. {@code replicas} is null unless it was given, so that an explicit default is compared too.
+     */
     static List<String> of(final LogOptions wanted, final Integer replicas, final LogOptions actual)
     {
         final List<String> unmet = new ArrayList<>(wanted.unmetBy(actual));

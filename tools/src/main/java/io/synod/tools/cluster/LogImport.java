@@ -104,7 +104,10 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         return LogUpload.send(input, upload, bytesPerSecond, tool.timeoutNs());
     }
 
-    /** The file may have commands after the backup's cut, and cannot be restored to a point before its first. */
+    /**
+     * Uploads a log that is restored without commands. If its file has commands after the cut, an empty backup is sent
+     * instead, because a file cannot be restored to a point before its first command.
+     */
     private long sendEmpty(final LogCopy copy, final OrderedLog upload) throws IOException, InterruptedException
     {
         if (copy.summary().lastSequence() == 0)

@@ -8,7 +8,7 @@ import io.synod.diagnosis.StatusWords;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.transport.client.LogStatus;
 
-/** Prints what each member keeps of the log, and the room on its disk, as a table for people. */
+/** Prints a table of each member's retained log, snapshots and disk space. */
 final class LogTable
 {
     private static final String ROW = "%-7s %-27s %-32s %-32s %s";

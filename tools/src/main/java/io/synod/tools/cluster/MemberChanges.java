@@ -12,10 +12,10 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
-/** Makes changes of members, and says what has come of each. */
+/** Changes the membership, and prints the result of each change. */
 final class MemberChanges implements AutoCloseable
 {
-    /** How long the leader may take to say how it is. */
+    /** How long to wait for the leader's status. */
     private static final Duration ANSWER = Duration.ofMillis(700);
 
     private final ClusterAdmin admin;

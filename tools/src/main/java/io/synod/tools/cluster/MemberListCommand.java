@@ -14,7 +14,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberStatus;
 
-/** Shows who the members are. */
+/** Lists the members. */
 @Command(
     name = "list",
     description = "Lists the members and their zones, as reported by the leader.",
@@ -24,7 +24,7 @@ import io.synod.transport.client.MemberStatus;
     })
 final class MemberListCommand extends ToolCommand implements Callable<Integer>
 {
-    /** A leader that the command was not told of is looked for in this time too. */
+    /** Includes the time to discover a leader that is not in {@code --members}. */
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     @Mixin

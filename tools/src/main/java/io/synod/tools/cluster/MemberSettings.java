@@ -34,7 +34,7 @@ final class MemberSettings extends OptionSettings
             "Default: synod.")
     private String clusterName;
 
-    /** Reads all options, with those of one command only, whose values may be null. */
+    /** Reads all options, including the command-specific ones in {@code others}, whose values may be null. */
     Properties read(final Map<String, String> others)
     {
         final Map<String, String> given = new HashMap<>(others);

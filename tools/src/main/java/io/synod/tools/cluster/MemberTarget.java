@@ -54,7 +54,7 @@ public final class MemberTarget
             cluster.toConfig(), spec.commandLine().getOut(), spec.commandLine().getErr(), timeoutNs);
     }
 
-    /** Makes one change, and says what has come of it. Returns an exit code. */
+    /** Makes one change, and prints its result. Returns an exit code. */
     int change(final MemberChange change, final String done) throws InterruptedException
     {
         return change(new MemberOrder(change, memberId), done);

@@ -4,7 +4,7 @@ package io.synod.tools.cluster;
 import io.synod.node.MemberChangeResult;
 import io.synod.protocol.MemberSet;
 
-/** What the commands for members say. */
+/** The messages of the {@code member} commands. */
 final class MemberWords
 {
     private MemberWords()

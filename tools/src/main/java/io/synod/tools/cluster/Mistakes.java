@@ -22,8 +22,8 @@ import io.synod.protocol.ConfigException;
 public final class Mistakes implements IExecutionExceptionHandler, IParameterExceptionHandler
 {
     /**
-     * Runs a command. Errors of the JVM end it too, which picocli would throw on: then threads that the command has
-     * started would keep the process alive.
+     * Runs a command. Also turns an Error into an exit code: picocli would rethrow it, and threads that the command has
+     * started would then keep the process alive.
      */
     public static int execute(final CommandLine commandLine, final String... args)
     {
@@ -55,7 +55,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         }
         catch (final OutOfMemoryError again)
         {
-            // The exit code says it, too.
+            // The exit code still reports the fault.
             return;
         }
     }
@@ -93,8 +93,8 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     }
 
     /**
-     * The code of {@link Exit} for an exception that has ended a command. With the option {@code --service}, it tells
-     * passing problems from mistakes.
+     * The code of {@link Exit} for an exception that has ended a command. With {@code --service}, it distinguishes
+     * temporary problems from usage errors.
      */
     public static int exitCodeOf(final Throwable problem, final CommandLine commandLine)
     {
@@ -120,8 +120,8 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     }
 
     /**
-     * Stops a member when its process was asked to end. Its journal cannot be forced if the directory was deleted, or
-     * the disk has failed: that is said in one line. {@code stop} closes the member and gives the exit code.
+     * Stops a member when its process is asked to exit. If the journal cannot be synced, because the directory was
+     * deleted or the disk has failed, this prints one line. {@code stop} closes the member and returns the exit code.
      */
     public static int stop(final IntSupplier stop, final CommandLine commandLine)
     {
@@ -145,7 +145,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         return problem.getMessage() == null || !isPlain(problem) ? problem.toString() : problem.getMessage();
     }
 
-    /** Why a file or an address cannot be used: the message, and that of the cause, which may be the telling one. */
+    /** Why a file or an address cannot be used. Includes the cause's message, which may be the more useful one. */
     public static String reasonOf(final IOException problem)
     {
         final Throwable cause = problem.getCause();

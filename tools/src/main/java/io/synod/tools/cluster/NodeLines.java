@@ -25,7 +25,7 @@ record NodeLines(String subject, PrintWriter out, Clock clock)
     /** Kept in a field, because the JDK drops a logger with its filter if nothing refers to it. */
     private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
 
-    /** Takes over what the node logs. A filter does that until the very end: handlers are closed when the JVM ends. */
+    /** Redirects the node's log. It uses a filter, because handlers are closed while the JVM is still shutting down. */
     void takeLog()
     {
         NODE_LOGGER.setFilter(this::print);

@@ -45,8 +45,8 @@ class OptionSettings
     private CommandSpec spec;
 
     /**
-     * Returns all options that were given for a member. The map has those with a name of their own on the command line;
-     * a null value means not given.
+     * Returns all options that were given for a member. The map holds the options that have dedicated flags; a null
+     * value means that the flag was not given.
      */
     Properties ofMember(final Map<String, String> commandLine)
     {

@@ -4,7 +4,7 @@ package io.synod.tools.cluster;
 import java.io.BufferedWriter;
 import java.io.PrintWriter;
 
-/** Output of commands that print much. */
+/** Buffered output for commands that print many lines. */
 public final class Output
 {
     private Output()
@@ -12,8 +12,8 @@ public final class Output
     }
 
     /**
-     * Puts a buffer before a writer. {@code checkError} of the result also finds errors of that writer, as after the
-     * reader has closed the pipe. A plain {@link PrintWriter} around another one would not see them.
+     * Wraps a writer in a buffer. Unlike with a plain nested {@link PrintWriter}, the result's {@code checkError} also
+     * reports errors of the underlying writer, such as a closed pipe.
      */
     public static PrintWriter buffered(final PrintWriter below)
     {

@@ -4,8 +4,8 @@ package io.synod.tools.cluster;
 import io.synod.protocol.ConfigException;
 
 /**
- * Says when the next command is due at a constant rate. Due times do not depend on how long earlier commands take, so a
- * latency counted from the due time includes the wait for room. Times are monotonic nanoseconds. One thread.
+ * Schedules commands at a constant rate. Due times do not depend on how long earlier commands take, so a latency
+ * measured from the due time includes any back pressure. Times are monotonic nanoseconds. Not thread-safe.
  */
 public final class Pacer
 {

@@ -17,7 +17,7 @@ final class PartialSet implements SetOutput, AutoCloseable
     private final Path directory;
     private final boolean isReplacing;
 
-    /** Deletes what a killed backup has left. The caller keeps other backups with this directory away. */
+    /** Deletes what a killed backup has left. The caller must keep concurrent backups from using this directory. */
     PartialSet(final Path target, final Path directory, final boolean isReplacing) throws IOException
     {
         this.target = target;

@@ -19,13 +19,13 @@ import io.synod.backup.BackupOutput;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * A backup that another program reads, which may take its time. So a thread of its own writes: the member forgets a
- * client that says nothing meanwhile. The end of the backup leaves only when all before it has been written: without
- * it, nobody takes a part for the whole.
+ * A backup written to a pipe, whose reader may be slow. A separate thread writes, because the member would drop a
+ * client that blocks for too long. The last piece is sent only after everything before it has been written, so that a
+ * partial backup is never mistaken for a complete one.
  */
 final class PipedBackup implements BackupOutput
 {
-    /** Waits for the disk, if the stream is a file. */
+    /** Syncs the stream to disk, if it is a file. */
     interface Sync
     {
         void run() throws IOException;
@@ -41,15 +41,14 @@ final class PipedBackup implements BackupOutput
     private final AtomicLong waiting = new AtomicLong();
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
 
-    /** The last piece, which may have the end of the backup. */
+    /** The latest piece, which is held back because it may contain the end of the backup. */
     private byte[] held = {};
     private boolean isBegun;
     private long waitingSeen;
     private long changedNs = System.nanoTime();
 
     /**
-     * Gives up when nothing was read for {@code patienceNs}, because the member removes nothing of its log while a
-     * backup waits.
+     * Gives up if nothing is read for {@code patienceNs}, because the member cannot truncate its log during a backup.
      */
     PipedBackup(final OutputStream stream, final Sync sync, final long patienceNs)
     {
@@ -104,7 +103,7 @@ final class PipedBackup implements BackupOutput
         });
     }
 
-    /** Nothing is done behind what has failed. */
+    /** Queues a step. It is skipped if an earlier step has failed. */
     private void then(final Sync step)
     {
         written = written.thenRunAsync(() ->

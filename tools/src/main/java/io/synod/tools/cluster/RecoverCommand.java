@@ -38,7 +38,7 @@ import io.synod.recovery.Resolution;
 import io.synod.recovery.copy.Finding;
 import io.synod.retention.Survivor;
 
-/** Makes a backup of what the survivors have left of a cluster that has lost its majority. */
+/** Writes a backup from the surviving members of a cluster that has lost its majority. */
 @Command(
     name = "recover",
     customSynopsis = "synod recover [OPTIONS] DIR... [FILE]",

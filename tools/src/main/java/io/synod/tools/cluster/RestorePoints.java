@@ -56,7 +56,7 @@ final class RestorePoints
         return Math.min(log.through(), backup.verify(log).lastSequence());
     }
 
-    /** Without a cut, an earlier end breaks nothing that was whole. */
+    /** Whether the log must end at the cut. If the backup has no cut, an earlier end breaks no guarantee. */
     private boolean isFixed(final BackupSet.Log log)
     {
         return SourceLog.exchangesMessages(log.options()) && backup.set().cut() != BackupSet.Cut.NONE;

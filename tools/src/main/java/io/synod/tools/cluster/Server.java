@@ -30,7 +30,7 @@ import io.synod.protocol.ConfigException.Prospect;
  */
 final class Server
 {
-    /** A node that is out of memory may have a fault, and no thread that could report it. */
+    /** The fault is polled, because a node that is out of memory may have no thread left to report it. */
     private static final long POLL_INTERVAL_MS = 50;
 
     /** What a command contributes: its flags, and the lines that it prints. */
@@ -65,7 +65,7 @@ final class Server
     private final List<MemberGateway> gateways = new ArrayList<>();
     private final CountDownLatch ending = new CountDownLatch(1);
     private final Thread stopHook = new Thread(this::onExit, "synod-stop");
-    /** As at startup. */
+    /** The options as they were at startup. */
     private ServerOptions options;
     private NodeLines lines;
     /** The member or the client; null until it has started. */

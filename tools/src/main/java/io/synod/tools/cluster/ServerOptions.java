@@ -82,7 +82,7 @@ record ServerOptions(
         return OptionValues.parse(GatewayOptions.takeFrom(properties), GatewayOptions.all());
     }
 
-    /** A member alone would not suggest the options of the gateways. */
+    /** Rejects unknown options here, so that suggestions also cover the gateways' options, which a member lacks. */
     private static void rejectUnknown(final Properties given)
     {
         final List<String> known = new ArrayList<>(NodeSetup.optionNames());

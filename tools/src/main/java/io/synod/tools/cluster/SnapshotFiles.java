@@ -18,7 +18,7 @@ import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotStore;
 
-/** Opens the snapshots of a member, which may run, to look at them. */
+/** Opens a member's snapshots for inspection. The member may be running. */
 final class SnapshotFiles
 {
     @Parameters(paramLabel = "DIR", description = "A member's data directory or its snapshots directory.")
@@ -92,7 +92,7 @@ final class SnapshotFiles
         return spec.commandLine().getOut();
     }
 
-    /** Prints what is damaged, unless a member that runs has removed the file meanwhile. Returns the exit code. */
+    /** Reports a damaged snapshot, unless a running member has removed the file meanwhile. Returns the exit code. */
     int print(final SnapshotDamage damage)
     {
         if (!Files.exists(storage.directory().resolve(damage.file())))

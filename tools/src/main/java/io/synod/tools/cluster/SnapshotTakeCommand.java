@@ -37,7 +37,7 @@ import io.synod.transport.client.SnapshotOutcome;
     })
 final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
 {
-    /** The member checks the snapshot before it removes what is older. */
+    /** How long to wait for truncation. The member verifies the snapshot before it removes older data. */
     private static final long TRUNCATION_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_MS = 200;
 
@@ -94,7 +94,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         return written == members.size() ? Exit.OK : Exit.FINDING;
     }
 
-    /** On a disk with little room, the snapshot was taken so that the log is truncated. */
+    /** Warns if a member that is low on disk space does not truncate its log, which was the snapshot's purpose. */
     private static void tellIfNothingIsRemoved(
         final ClusterAdmin admin, final Answer member, final Duration timeout, final PrintWriter out)
         throws InterruptedException
@@ -115,14 +115,14 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    /** Null if the member has room, or says nothing. */
+    /** The member's alarm about low disk space; null if it has none, or did not respond. */
     private static Alarm lowRoom(final MemberStatus status)
     {
         return status == null || status.log == null ? null :
             status.alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM).findFirst().orElse(null);
     }
 
-    /** The leader last: while a state machine is copied, no command is applied. */
+    /** The selected members, with the leader last, because a state machine applies no command while it is copied. */
     private List<Answer> wanted(final List<Answer> answers)
     {
         final List<Answer> wanted = new ArrayList<>(answers);

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 
 import picocli.CommandLine;
 
-/** The standard output of a command. Remembers why it cannot be written, which a {@link PrintWriter} does not. */
+/** The standard output of a command. Unlike a {@link PrintWriter}, it remembers why a write has failed. */
 public final class StandardOutput extends FilterOutputStream
 {
     private static final int FILE_TYPE = 0xF000;
@@ -30,10 +30,9 @@ public final class StandardOutput extends FilterOutputStream
     }
 
     /**
-     * Runs a command with the output of this process. It is UTF-8 whatever the locale of this machine is, because most
-     * clients append UTF-8. The command line is made only here, because picocli takes the standard output that it finds
-     * at that time. Returns the exit code of the command, or {@link Exit#FINDING} if it has succeeded and its output
-     * was not written.
+     * Runs a command with this process's output. The output is UTF-8 in every locale, because most clients append
+     * UTF-8. The command line is created here, because picocli captures {@code System.out} at that moment. Returns the
+     * command's exit code, or {@link Exit#FINDING} if it succeeded but its output could not be written.
      */
     public static int execute(final Supplier<CommandLine> commandLine, final String... args)
     {
@@ -70,7 +69,7 @@ public final class StandardOutput extends FilterOutputStream
         }
     }
 
-    /** Waits until the disk has what was written, if it went to a file. */
+    /** Syncs the output to disk, if it is a file. */
     static void sync() throws IOException
     {
         if (Files.isRegularFile(Path.of("/dev/stdout")))
@@ -79,7 +78,7 @@ public final class StandardOutput extends FilterOutputStream
         }
     }
 
-    /** Whether people would see what is written. False where the system does not tell. */
+    /** Whether the output is a terminal. False if the system does not report that. */
     static boolean isTerminal()
     {
         try

@@ -140,7 +140,7 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
         }
     }
 
-    /** Explains an error. The messages of the first two exceptions are only the name of a file. */
+    /** Explains an error. The first two exception types have only a file name as their message. */
     static String problemOf(final IOException problem)
     {
         if (problem instanceof NoSuchFileException)

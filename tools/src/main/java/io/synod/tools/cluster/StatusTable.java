@@ -77,7 +77,7 @@ final class StatusTable
         return String.format("%-7d %-22s %s", answer.address().memberId(), answer.address().endpoint(), text);
     }
 
-    /** One line, unless an upgrade is under way. */
+    /** Prints one line per release, so more than one only during an upgrade. */
     private static void printReleases(final PrintWriter out, final List<Answer> answers)
     {
         final Map<String, Long> membersOf = new TreeMap<>();

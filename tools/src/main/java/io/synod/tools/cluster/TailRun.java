@@ -21,8 +21,8 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 
 /**
- * Prints the commands of a log up to an end, which may be far away. {@code out} says when its reader is gone, and
- * {@code timeoutNs} is the longest time without a member that serves.
+ * Prints the commands of a log, up to an end or indefinitely. Stops when {@code out} reports that its reader is gone.
+ * {@code timeoutNs} is how long to wait while no member serves the subscription.
  */
 final class TailRun
 {
@@ -40,7 +40,9 @@ final class TailRun
     private final BooleanSupplier isStopped;
     private final long timeoutNs;
     private final boolean isFollowing;
-    /** A poll also counts the duplicates that it leaves out of an atomic appender's target. */
+    /**
+     * Counted here, because the result of a poll includes the duplicates that it skips in an atomic appender's target.
+     */
     private long printed;
 
     TailRun(

@@ -36,7 +36,7 @@ public final class TimeOption
         }
     }
 
-    /** Of commands that try once with 0. */
+    /** As {@link Milliseconds}, but also accepts 0, for commands that then try only once. */
     static final class MillisecondsOrNone implements ITypeConverter<Long>
     {
         @Override

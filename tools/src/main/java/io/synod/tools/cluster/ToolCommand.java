@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** What all commands have in common: help, a version, and how they say what is wrong. */
+/** The base of all commands: help, version, and error reporting. */
 @Command(mixinStandardHelpOptions = true, versionProvider = ToolVersion.class, abbreviateSynopsis = true)
 public abstract class ToolCommand
 {
@@ -26,13 +26,13 @@ public abstract class ToolCommand
         return commandLine().getOut();
     }
 
-    /** Says that something was found, or could not be done. */
+    /** Prints an error, and returns {@link Exit#FINDING}. */
     public final int complain(final String line)
     {
         return complain(line, Exit.FINDING);
     }
 
-    /** Prints a line on the standard error, behind the name of this command, and returns the exit code. */
+    /** Prints a line to standard error, prefixed with the command's name, and returns the exit code. */
     public final int complain(final String line, final int exitCode)
     {
         final PrintWriter err = commandLine().getErr();
@@ -56,7 +56,7 @@ public abstract class ToolCommand
         }
     }
 
-    /** Makes what to throw when the arguments cannot be right. */
+    /** Creates the exception for a usage error. */
     protected final ParameterException mistake(final String message)
     {
         return new ParameterException(commandLine(), message);

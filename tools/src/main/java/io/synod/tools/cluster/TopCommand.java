@@ -44,12 +44,12 @@ import io.synod.transport.keys.KeyFile;
     })
 public final class TopCommand extends ToolCommand implements Callable<Integer>
 {
-    /** Moves to the upper left corner, and removes what is behind. */
+    /** Moves the cursor to the upper left corner, and clears the screen. */
     private static final String CLEAR = "\u001b[H\u001b[J";
     /** Independent of the interval: a short one must not make healthy members look unreachable. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /** A client that does no work for longer is given up by its media driver. */
+    /** The longest sleep between requests, because the media driver drops a client that stays idle for too long. */
     private static final long LONGEST_REST_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Mixin

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /**
- * Recognizes UTF-16 input by its first line. Cut at the byte LF, it would be stored with a stray zero in each line.
- * Commands may be binary, so a zero byte alone proves nothing.
+ * Recognizes UTF-16 input by its first line. Split at LF bytes, such input would be stored with a stray zero in each
+ * line. Commands may be binary, so a zero byte alone proves nothing.
  */
 final class Utf16
 {

@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Halts the process if its member has ended by a fault and the process still lives some time later: closing may hang,
- * or find no memory. A supervisor restarts the process only once it has ended.
+ * Halts the process if it is still alive some time after a fault has stopped its member, because closing may hang or
+ * run out of memory. A supervisor restarts the process only once it has exited.
  */
 public final class Watchdog
 {
-    /** Closing in order takes a few seconds. */
+    /** An orderly shutdown takes a few seconds. */
     private static final long PATIENCE_NS = 20_000_000_000L;
 
     private static final long INTERVAL_NS = 200_000_000L;

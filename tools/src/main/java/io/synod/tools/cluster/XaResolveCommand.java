@@ -101,7 +101,9 @@ final class XaResolveCommand extends XaStoreCommand
         return Exit.OK;
     }
 
-    /** The application in this store whose id a branch has. Credentials with a key prefix cannot find it. */
+    /**
+     * Finds another application in this store that owns the branch. Finds none if the credentials have a key prefix.
+     */
     private Optional<String> otherApplicationOf(final Store store, final BranchRecord record, final String finder)
         throws InterruptedException, ExecutionException, TimeoutException
     {

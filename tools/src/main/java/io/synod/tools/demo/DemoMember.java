@@ -37,11 +37,11 @@ final class DemoMember extends JavaProcess
     void start()
     {
         lives++;
-        // The media driver of a killed process counts as alive for a while, so each start uses another directory.
+        // A killed process's media driver still looks alive for a while, so each start uses another directory.
         final List<String> arguments = new ArrayList<>(List.of(
             "node", "--id", Integer.toString(memberId), "--members", members, "--dir", directory.toString(),
             "--until-stdin-closes",
-            // Datagrams as between machines, which the default for loopback would not show.
+            // Use the same datagram size as between machines, instead of the larger default for loopback.
             "--set", "transport.loopbackMtuLength=" + TransportConfig.defaults().mtuLength(),
             "--set", "transport.driverDirectory=" + driverDirectory.resolve(memberId + "-" + lives)));
         options.forEach(option -> arguments.addAll(List.of("--set", option)));

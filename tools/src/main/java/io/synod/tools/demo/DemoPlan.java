@@ -29,8 +29,8 @@ final class DemoPlan
     private PipedCommands piped;
 
     /**
-     * Rates are commands a second. The wanted one is 0 if the user gave none; then the other one applies to the
-     * commands that the demo makes itself.
+     * Rates are in commands per second. {@code wantedRate} is 0 if the user gave none; {@code otherwiseRate} then
+     * applies to generated commands.
      */
     DemoPlan(final int seconds, final double wantedRate, final double otherwiseRate, final boolean isKillWanted)
     {
@@ -49,10 +49,7 @@ final class DemoPlan
         }
     }
 
-    /**
-     * False also if the system does not say. A terminal is then read like an empty pipe, as long as the user types
-     * nothing.
-     */
+    /** Also false if the system does not report it. A terminal then acts as an empty pipe until the user types. */
     private static boolean isTerminal()
     {
         try
@@ -81,8 +78,8 @@ final class DemoPlan
     }
 
     /**
-     * Says at the end that piped lines were not appended; null if all were. {@code isCutShort} is true if the last line
-     * taken from the input was not.
+     * The message that some piped lines were not appended; null if all were. {@code isCutShort} is true if the last
+     * line taken from the input was not appended.
      */
     String leftOut(final boolean isCutShort)
     {

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import io.synod.tools.cluster.Latencies;
 
 /**
- * Kills the leader once, measures the time until the others go on, and starts it again. Runs on the same thread as
- * {@link Load}.
+ * Kills the leader once, measures the time until the cluster recovers, and restarts the killed member. Runs on the same
+ * thread as {@link Load}.
  */
 final class FailOver
 {

@@ -23,7 +23,7 @@ final class Load implements AckHandler
     final Latencies ofInterval = new Latencies();
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private byte[] next;
-    /** A further command, beside those of the source; null if there is none, or it was offered. */
+    /** A command in addition to those of the source; null if there is none, or it has been offered. */
     private byte[] extra;
     private long nowNs;
     private long ackedNs;

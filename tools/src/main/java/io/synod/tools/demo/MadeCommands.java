@@ -3,7 +3,7 @@ package io.synod.tools.demo;
 
 import java.nio.charset.StandardCharsets;
 
-/** Makes commands, each one different. */
+/** Generates unique commands. */
 final class MadeCommands implements CommandSource
 {
     private static final int ACCOUNTS = 100;

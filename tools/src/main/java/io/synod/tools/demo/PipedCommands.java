@@ -3,7 +3,9 @@ package io.synod.tools.demo;
 
 import io.synod.tools.cluster.LineFeed;
 
-/** Gives the lines of the standard input, and commands of another source until the first line comes. One thread. */
+/**
+ * Supplies the lines of standard input, and commands from another source until the first line arrives. Not thread-safe.
+ */
 final class PipedCommands implements CommandSource
 {
     private final LineFeed lines;

@@ -47,7 +47,7 @@ public final class NodeSeeds
                 CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown)));
     }
 
-    /** The drop of this program's previous life may arrive late. */
+    /** Whether the log is missing. A drop that this program sent before its last crash may arrive late. */
     private static boolean isMissing(final Throwable thrown)
     {
         return SynodException.failureOf(thrown).filter(failure -> failure.reason() == Reason.NO_SUCH_LOG).isPresent();

@@ -120,8 +120,8 @@ final class TopicWorkload
     }
 
     /**
-     * Stores the group's first offsets itself, because {@link Topic#consumer} blocks to do that. Sometimes a whole
-     * growth overtakes them, so that the group lacks an offset for the new partition.
+     * Creates the topic, and stores the group's first offsets itself, because {@link Topic#consumer} would block to do
+     * that. Sometimes a partition is added first, so that the group lacks an offset for it.
      */
     private CompletableFuture<?> create(final LogsHost host)
     {

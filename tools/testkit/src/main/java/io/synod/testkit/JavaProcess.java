@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A JVM that this one starts, kills, freezes and starts again, with the file of all that it prints. Its children are
- * killed and frozen with it.
+ * A child JVM that can be started, killed, paused and restarted, with a log file of its output. Its own children are
+ * killed and paused with it.
  */
 public class JavaProcess
 {
-    /** Several of these share the machine: little memory, few threads, a quick start. */
+    /** Options for little memory, few threads and a quick start, because several of these JVMs share the machine. */
     private static final List<String> SMALL =
         List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto");
     private static final int LAST_LINES = 40;
@@ -27,12 +27,12 @@ public class JavaProcess
     private final Path log;
     private Process process;
     private boolean isPaused;
-    /** Somebody has asked for its end. */
+    /** Whether the process has not started yet, or was asked to exit. */
     private boolean isEnded = true;
 
     /**
-     * Starts nothing yet. The name is for messages, as in "member 2". The log gets what it prints; null if the caller
-     * says where that goes.
+     * Does not start the process. The name is for messages, as in "member 2". {@code log} receives its output; null if
+     * the caller redirects the output.
      */
     public JavaProcess(final String name, final Path log)
     {
@@ -40,7 +40,7 @@ public class JavaProcess
         this.log = log;
     }
 
-    /** The program that runs this JVM. */
+    /** The path of this JVM's {@code java} executable. */
     public static String java()
     {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -63,7 +63,7 @@ public class JavaProcess
         return builder;
     }
 
-    /** A JVM with these options, the one that Synod needs, and the keys of this one. */
+    /** A JVM with these options, the {@code --add-opens} flag that Synod needs, and this JVM's key file. */
     public static ProcessBuilder command(
         final List<String> options, final String classPath, final String main, final String... args)
     {
@@ -80,8 +80,8 @@ public class JavaProcess
     }
 
     /**
-     * Runs a program of the system, such as {@code mount}, and forgets what it prints. Returns whether it exists and
-     * has ended with 0 within ten seconds.
+     * Runs a system command, such as {@code mount}, and discards its output. Returns whether it exists and has exited
+     * with 0 within ten seconds.
      */
     public static boolean isDone(final String... command)
     {
@@ -137,7 +137,7 @@ public class JavaProcess
         isEnded = false;
     }
 
-    /** For its streams and its exit code. Null before its first start. */
+    /** The current process, for its streams and its exit code. Null before the first start. */
     public final Process process()
     {
         return process;
@@ -155,19 +155,19 @@ public class JavaProcess
         return !isEnded && !isPaused && process.isAlive();
     }
 
-    /** It stands still. */
+    /** Whether it was paused with {@link #pause}. */
     public final boolean isPaused()
     {
         return isPaused;
     }
 
-    /** Not started yet, or somebody has asked for its end. */
+    /** Whether the process has not started yet, or was asked to exit. */
     public final boolean isEnded()
     {
         return isEnded;
     }
 
-    /** Nobody has asked for its end. */
+    /** Whether the process has exited without being asked to. */
     public final boolean hasDied()
     {
         return !isEnded && !process.isAlive();
@@ -183,7 +183,7 @@ public class JavaProcess
         }
     }
 
-    /** Closes its input: it ends in order if it reads that. */
+    /** Closes its standard input, which makes it shut down cleanly if it watches that. */
     public final void stop()
     {
         checkAlive();
@@ -227,7 +227,7 @@ public class JavaProcess
         return hasEnded;
     }
 
-    /** Sends SIGSTOP: it stands still, and does not know. On Linux and macOS. */
+    /** Sends SIGSTOP, which the process cannot notice. Works on Linux and macOS. */
     public final void pause()
     {
         signal("-STOP");
@@ -270,7 +270,7 @@ public class JavaProcess
         }
     }
 
-    /** All that it has printed, in all its lives. */
+    /** All of its output, across restarts. */
     public final String output()
     {
         try
@@ -290,7 +290,7 @@ public class JavaProcess
         return lines.subList(Math.max(0, lines.size() - count), lines.size());
     }
 
-    /** What has become of it, and its last lines: for the message of a failure. */
+    /** Its state and its last lines of output, for failure messages. */
     @Override
     public String toString()
     {

@@ -14,25 +14,25 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Free ports for members, for UDP and TCP. They lie below the range from which systems give ports to whoever asks for
- * any: between the search and the start of a member, a client's socket would otherwise take one of them now and then.
- * Each process searches in blocks of its own, so that tests may run beside each other.
+ * Finds free UDP and TCP ports for members. They lie below the ephemeral range, because a client's socket could
+ * otherwise take one between the search and the member's start. Each process searches only the blocks that it has
+ * reserved, so that tests can run in parallel.
  */
 public final class LoopbackPorts
 {
-    /** The first port that is looked at. */
+    /** The start of the range, inclusive. */
     public static final int FIRST = 20_000;
 
-    /** The first port that is not. */
+    /** The end of the range, exclusive. */
     public static final int LIMIT = 32_000;
 
     private static final int BLOCK = 100;
     private static final int BLOCKS = (LIMIT - FIRST) / BLOCK;
 
-    /** Bound to the first port of each block of this process, until it ends: so others know that the block is taken. */
+    /** Sockets that reserve this process's blocks, by binding the first port of each until the process exits. */
     private static final List<DatagramSocket> TAKEN = new ArrayList<>();
 
-    /** The other ports of these blocks. What was handed out goes to the end, and is free again when its turn comes. */
+    /** The other ports of these blocks. A port that is handed out moves to the back, and is later tried again. */
     private static final Deque<Integer> OURS = new ArrayDeque<>();
 
     private LoopbackPorts()
