@@ -10,7 +10,10 @@ final class Fence
     private final int partition;
     private final SinkSettings<?> settings;
     private final OffsetTable offsets;
-    /** Grows while batches take longer than the stall timeout, or two instances would end each other's forever. */
+    /**
+     * How long a lock may be held before its session is ended. It doubles while batches take longer than the stall
+     * timeout, because two instances would otherwise end each other's sessions forever.
+     */
     private long patienceNs;
     private boolean isLocked;
     private long lockedSinceNs;

@@ -34,7 +34,7 @@ final class PartitionWriter<R>
     /** As last read or committed; null before that. */
     private Offset offset;
     private boolean isOffsetCertain;
-    /** Another instance has moved the offset; it is left alone until the offset rests. */
+    /** Whether another instance has moved the offset. This writer then waits until the offset stops moving. */
     private boolean isStandingBy;
     private boolean isReading;
     /** The source is positioned right after the pending records. */
@@ -72,7 +72,7 @@ final class PartitionWriter<R>
         return fence;
     }
 
-    /** Reads on only when all is written, which bounds the memory. */
+    /** Pauses reading until all pending records are written, which bounds the memory. */
     void pauseOrResume()
     {
         if (!isOffsetCertain || !pending.isEmpty())

@@ -31,11 +31,11 @@ final class RegistryMeters
     private final MeterRegistry registry;
     private final Tags tags;
     private final Map<Series, Entry> entries = new HashMap<>();
-    /** What the registry has now. By identity: meters of two nodes may be equal. */
+    /** The meters that are in the registry now. Compared by identity, because meters of two nodes may be equal. */
     private final Set<Meter> present = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean hasEnded;
 
-    /** What one meter shows. */
+    /** The name and labels that identify one meter. */
     private record Series(String name, Tags labels)
     {
     }
@@ -60,10 +60,11 @@ final class RegistryMeters
     }
 
     /**
-     * Shows what the node tells now. What it does not tell any more, as of a member that has left, is removed.
+     * Updates the meters from the node's current samples. Removes the meters of series that have disappeared, such as
+     * those of a member that has left.
      * <p>
-     * Meters that the registry has no more are registered again. They may have been removed by the application, or with
-     * a node that was closed before this one was started.
+     * Meters that are missing from the registry are registered again. They may have been removed by the application, or
+     * together with a node that was closed before this one started.
      */
     synchronized void show(final List<Sample> samples)
     {
@@ -132,7 +133,7 @@ final class RegistryMeters
         entry.times.follow(timer, counts, sum);
     }
 
-    /** Removes all of them, for good. */
+    /** Removes all meters permanently. */
     synchronized void remove()
     {
         hasEnded = true;

@@ -37,14 +37,14 @@ record Sample(Kind kind, String name, String help, Tags labels, double value, Hi
         return collector.samples;
     }
 
-    /** As in {@code synod.free}. */
+    /** The Micrometer name, such as {@code synod.free}. */
     String meterName()
     {
         final String unit = baseUnit();
         return without(without(name, TOTAL), unit == null ? "" : "_" + unit).replace('_', '.');
     }
 
-    /** As in {@code bytes}; null for a plain number. */
+    /** The base unit, such as {@code bytes}; null for a plain number. */
     String baseUnit()
     {
         return UNITS.stream().filter(unit -> without(name, TOTAL).endsWith("_" + unit)).findFirst().orElse(null);

@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * A timer that follows a histogram of the node. What was added there since the last time is recorded here, as often, in
- * the same buckets and with the same sum; the single times are lost.
+ * Copies a histogram of the node into a Micrometer timer. Each update records the new samples with the same count,
+ * buckets and sum. The individual durations are not preserved.
  */
 final class TimerCopy
 {
     private static final double NANOS = 1_000_000_000;
 
     private final long[] limitsNs;
-    /** Of what was recorded, or had happened before there was a timer: up to each limit, and all. */
+    /** The cumulative bucket counts that were already recorded, or that predate the timer. */
     private final long[] counts;
     private double sumNs;
 
     /**
-     * The limits of the buckets ascend, and a last bucket behind them has none. The counts are cumulative: up to each
-     * limit, and then all.
+     * The limits ascend, and are followed by one unbounded bucket. The counts are cumulative: one for each limit, and
+     * then the total.
      */
     TimerCopy(final long[] limitsNs, final long[] counts, final double sumSeconds)
     {
@@ -30,7 +30,7 @@ final class TimerCopy
         sumNs = sumSeconds * NANOS;
     }
 
-    /** The same buckets, for a timer. */
+    /** Converts the bucket limits for a timer. */
     static Duration[] buckets(final long... limitsNs)
     {
         final Duration[] buckets = new Duration[limitsNs.length];
@@ -41,7 +41,7 @@ final class TimerCopy
         return buckets;
     }
 
-    /** Records what is new. */
+    /** Records the samples that were added since the last call. */
     void follow(final Timer timer, final long[] newCounts, final double newSumSeconds)
     {
         final long[] added = new long[counts.length];
@@ -54,7 +54,7 @@ final class TimerCopy
             least += (double)added[bucket] * leastNs(bucket);
             most += (double)added[bucket] * mostNs(bucket);
         }
-        // How far from its lower limit each time lies in its bucket, if all lie equally far: then their sum is right.
+        // Place all samples at the same relative position in their buckets, chosen so that their sum is correct.
         final double open = newSumSeconds * NANOS - sumNs - least;
         final double share = most > least ? Math.min(1, Math.max(0, open / (most - least))) : 0;
         final long longest = added[limitsNs.length];
@@ -77,7 +77,7 @@ final class TimerCopy
         return bucket == 0 ? 0 : limitsNs[bucket - 1] + 1;
     }
 
-    /** What is longer than the last limit is taken for that, and what the sum then lacks is added. */
+    /** The upper bound of a bucket. The unbounded one uses its lower bound, and the rest of the sum is added later. */
     private long mostNs(final int bucket)
     {
         return bucket == limitsNs.length ? leastNs(bucket) : limitsNs[bucket];

@@ -39,7 +39,7 @@ final class ConnectionPool implements DataSource
     private final Function<PooledConnection, XAResource> resourceOf;
     private final Semaphore permits;
     private final Map<Transaction, Loan> loans = new ConcurrentHashMap<>();
-    /** Guarded by itself, as the next one. */
+    /** Guarded by itself. It also guards {@code isClosed}. */
     private final Deque<PooledConnection> idle = new ArrayDeque<>();
     private boolean isClosed;
     private volatile int waitSeconds = DEFAULT_WAIT_SECONDS;

@@ -26,7 +26,7 @@ import jakarta.transaction.UserTransaction;
 final class Narayana
 {
     private static final Gate GATE = new Gate();
-    /** Guarded by the class, as the next one. */
+    /** This field and {@code isTaken} are guarded by the class's lock. */
     private static boolean isConfigured;
     private static boolean isTaken;
     /** Stays after a close, for transactions that are still in flight. */
