@@ -31,7 +31,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 
-/** What a command costs between the decided log and a state machine that adds up a number of it and replies. */
+/** Measures the cost of applying a decided command to a state machine that sums a field and replies. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -67,7 +67,7 @@ public class ApplierBenchmark
         }
     }
 
-    /** Has room for all replies. */
+    /** Discards all replies, without back pressure. */
     private static final class Replies implements ReplySink
     {
         @Override
@@ -81,7 +81,7 @@ public class ApplierBenchmark
             final long sessionId, final long requestId, final long sequence, final DirectBuffer buffer,
             final int offset, final int length)
         {
-            // Nobody waits for it.
+            // Discarded.
         }
     }
 

@@ -11,12 +11,12 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 
-/** Appends batches as a leader does: commands laid out in place at the tail. */
+/** Appends batches as a leader does, by writing commands in place at the journal's tail. */
 final class BatchAppender
 {
     static final int COMMAND_LENGTH = 100;
 
-    /** Of a command in its batch. */
+    /** The length of a command in its batch, with header and padding. */
     static final int ALIGNED_LENGTH = BatchDescriptor.alignedLength(COMMAND_LENGTH);
 
     private static final long BALLOT = Ballot.pack(1, 1);

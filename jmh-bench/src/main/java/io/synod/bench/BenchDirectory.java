@@ -18,8 +18,8 @@ import io.synod.journal.JournalConfig;
 import io.synod.journal.MappedJournal;
 
 /**
- * A directory for one iteration, deleted behind it. It is made where {@code -Dsynod.bench.dir} says, else where the
- * system keeps temporary files: mind that this may be no disk.
+ * A temporary directory for one iteration. It is created in {@code -Dsynod.bench.dir}, or else in the system's
+ * temporary directory, which may be in memory rather than on a disk.
  */
 final class BenchDirectory
 {
@@ -49,7 +49,7 @@ final class BenchDirectory
             new Incarnation(1, 2));
     }
 
-    /** A file of zeros with real blocks, made as the journal makes its segments if the pieces are as long. */
+    /** Creates a fully allocated file of zeros. With {@link #PIECE_LENGTH}, it is written like a journal segment. */
     FileChannel makeFilled(final String name, final int length, final int pieceLength) throws IOException
     {
         final FileChannel channel = open(name);
@@ -66,7 +66,7 @@ final class BenchDirectory
         return channel;
     }
 
-    /** A file that has a length and no blocks. */
+    /** Creates a sparse file. */
     FileChannel makeSparse(final String name, final int length) throws IOException
     {
         final FileChannel channel = open(name);

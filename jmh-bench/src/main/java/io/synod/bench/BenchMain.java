@@ -11,8 +11,8 @@ import java.util.jar.JarFile;
 import org.openjdk.jmh.Main;
 
 /**
- * JMH's own main, with one thing before it: a forked benchmark JVM runs from a class path and so never reads
- * {@code Add-Opens} of this jar's manifest; here it is handed on as an option.
+ * Runs JMH, and passes this jar's {@code Add-Opens} as a JVM option. A forked benchmark JVM runs from a class path, and
+ * so ignores the manifest.
  */
 public final class BenchMain
 {

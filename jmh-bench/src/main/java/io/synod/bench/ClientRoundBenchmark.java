@@ -29,9 +29,9 @@ import io.synod.node.SynodNode;
 import io.synod.testkit.LoopbackPorts;
 
 /**
- * A command of an embedded member, from its offer until it is acknowledged: a cluster of one, so that no other member
- * and no network is waited for. What is left is the way from thread to thread: an appender polls for itself, behind a
- * future there is one thread more. Nobody waits for the disk, and the replica's thread never sleeps.
+ * Measures the time from offering a command on an embedded member to its acknowledgement. The cluster has one member,
+ * no fsync and a replica thread that never sleeps, so only the handoffs between threads remain. An appender polls on
+ * the caller's thread; a future involves one more thread.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -83,7 +83,7 @@ public class ClientRoundBenchmark
     }
 
     /**
-     * Ends it.
+     * Stops the member.
      *
      * @throws IOException if its files cannot be removed.
      */
@@ -148,7 +148,7 @@ public class ClientRoundBenchmark
     }
 
     /**
-     * One in flight, and somebody else's thread appends it.
+     * One in flight, appended through a future.
      *
      * @throws Exception if it was not appended.
      */

@@ -29,8 +29,8 @@ import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 
 /**
- * What the codec costs a slot: an accept encoded by its leader, copied once, as into a datagram, and taken by a
- * follower, which checks both checksums; and the answer.
+ * Measures the codec's cost per slot. The leader encodes an accept, it is copied once as into a datagram, and a
+ * follower decodes it and verifies both checksums. The response is measured separately.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -46,7 +46,7 @@ public class CodecBenchmark
     private static final long BALLOT = Ballot.pack(1, LEADER);
     private static final int FRAME_LENGTH = 1 << 14;
 
-    /** In the entry, 100 bytes each. */
+    /** Commands per entry, of 100 bytes each. */
     @Param({"1", "64"})
     private int commands;
 

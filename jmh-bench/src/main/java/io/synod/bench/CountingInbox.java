@@ -6,7 +6,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 
-/** Does nothing with what a member is told: what is left is what telling it costs. */
+/** An inbox that only counts messages, so that a benchmark measures just their decoding. */
 final class CountingInbox implements Inbox
 {
     private long taken;

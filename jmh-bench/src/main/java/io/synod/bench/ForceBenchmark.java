@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Ways to get 128 bytes to the disk, one behind the other in a file of 64 MiB. */
+/** Compares ways to write and sync 128 bytes, sequentially in a file of 64 MiB. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
@@ -35,7 +35,9 @@ public class ForceBenchmark
     private static final int FILE_LENGTH = 1 << 26;
     private static final int LENGTH = 128;
 
-    /** What the file was filled by: Linux keeps it in pieces of that length, and writes whole pieces. */
+    /**
+     * The length of the writes that filled the file. Linux caches it in pieces of that length, and writes whole pieces.
+     */
     @Param({"4096", "65536", "1048576"})
     private int pieceLength;
 

@@ -26,9 +26,9 @@ import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
 
 /**
- * Durability FLUSHED under the load of appenders of which each waits until its command is durable before it has the
- * next one, and by turns, in the same seconds, what the disk can do for one thread that writes and forces as many
- * bytes: disks have moods. JMH's own score only counts rounds; the counters count.
+ * Measures group commit at durability FLUSHED, with appenders that each wait until their command is durable. Because
+ * disk speed fluctuates, it alternates with a baseline in which one thread writes and syncs the same bytes to a plain
+ * file. Read the auxiliary counters: JMH's own score only counts rounds.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -43,7 +43,7 @@ public class GroupCommitBenchmark
     private static final int RECORD_LENGTH = 240;
     private static final int FORCES_OF_A_ROUND = 200;
 
-    /** What was done in an iteration, in time of its own: JMH's time is that of both. */
+    /** The counts of one iteration. Journal and baseline are timed separately, because JMH's time covers both. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Done
@@ -54,7 +54,7 @@ public class GroupCommitBenchmark
         private long plainForces;
         private long plainNs;
 
-        /** JMH makes one of these for all iterations. */
+        /** Resets the counts, because JMH reuses this object for all iterations. */
         @Setup(Level.Iteration)
         public void reset()
         {
@@ -86,11 +86,11 @@ public class GroupCommitBenchmark
         }
     }
 
-    /** Appenders, each with one command under way. */
+    /** The number of appenders, each with one command in flight. */
     @Param({"1", "10", "100"})
     private int appenders;
 
-    /** Whether the thread that appends forces too, instead of a thread of the syncer's own. */
+    /** Whether the appending thread also syncs, instead of a separate syncer thread. */
     @Param({"false", "true"})
     private boolean oneThread;
 
@@ -114,7 +114,7 @@ public class GroupCommitBenchmark
         journal = directory.openJournal(SEGMENT_LENGTH, Durability.FLUSHED);
         appender = new BatchAppender(journal);
         ends = new long[appenders];
-        // The next segment is made first: this is about forces.
+        // Create the next segment first, so that only fsyncs are measured.
         while (journal.syncer().doWork(0) > 0)
         {
             journal.durablePosition();
@@ -138,7 +138,7 @@ public class GroupCommitBenchmark
     }
 
     /**
-     * A round of forces by the journal, and one of the same bytes by the plain file.
+     * Runs a round of fsyncs on the journal, then the same bytes on the plain file.
      *
      * @throws IOException if that fails.
      */
@@ -161,7 +161,7 @@ public class GroupCommitBenchmark
         done.commands += commands;
         if (syncer != null)
         {
-            // Or it would poll beside the plain file.
+            // Otherwise the syncer would keep polling while the plain file is measured.
             syncer.close();
         }
         forcePlain((int)(RECORD_LENGTH * commands / FORCES_OF_A_ROUND), done);

@@ -34,9 +34,9 @@ import io.synod.journal.MappedJournal;
 import io.synod.journal.RecordDescriptor;
 
 /**
- * What a command of 100 bytes costs to append at durability WRITTEN, in batches, and what others take to put the same
- * bytes where a crash of the process does not reach them. An invocation is a million commands into a file that has its
- * blocks; so the disk's own speed is not in it, but for {@link #journalMakingSegments}.
+ * Measures appending 100-byte commands in batches at durability WRITTEN, compared with other ways to make the same
+ * bytes survive a process crash. An invocation writes a million commands into a preallocated file, so disk speed
+ * affects only {@link #journalMakingSegments}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -72,7 +72,7 @@ public class JournalAppendBenchmark
     private BenchDirectory directory;
     private byte[] record;
 
-    /** The journal with one segment for all. */
+    /** A journal whose single segment holds all commands. */
     @State(Scope.Thread)
     public static class Ready extends AnyJournal
     {
@@ -82,7 +82,7 @@ public class JournalAppendBenchmark
         }
     }
 
-    /** The journal, and its syncer that makes segments. */
+    /** A journal with a syncer thread that creates segments. */
     @State(Scope.Thread)
     public static class Making extends AnyJournal
     {
@@ -92,7 +92,7 @@ public class JournalAppendBenchmark
         }
     }
 
-    /** A journal. */
+    /** The state that both journal variants share. */
     public abstract static class AnyJournal
     {
         private final int segmentLength;

@@ -22,7 +22,7 @@ import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.protocol.Entry;
 
-/** What it takes to find the entry of a slot drawn at random: 1.5 MB of them fit a core's cache, 150 MB do not. */
+/** Measures reading the entry of a random slot, from a journal of 1.5 MB, which fits a core's cache, or of 150 MB. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -35,7 +35,7 @@ public class JournalReadBenchmark
     private static final int SEGMENT_LENGTH = 1 << 28;
     private static final long LCG_MULTIPLIER = 6_364_136_223_846_793_005L;
 
-    /** In the journal. */
+    /** The number of slots in the journal. */
     @Param({"1000", "100000"})
     private int slots;
 

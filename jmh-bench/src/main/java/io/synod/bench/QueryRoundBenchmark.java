@@ -32,9 +32,8 @@ import io.synod.node.SynodNode;
 import io.synod.testkit.LoopbackPorts;
 
 /**
- * A linearizable query to the state machine of an embedded member, until there is its answer: a cluster of one, as
- * in {@link ClientRoundBenchmark}. What is left is the way from thread to thread and back: the one that polls, the
- * replica's, and that of the state machine.
+ * Measures the latency of a linearizable query to an embedded member, in a cluster of one as in
+ * {@link ClientRoundBenchmark}. Only the handoffs between the polling, replica and state machine threads remain.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -63,7 +62,7 @@ public class QueryRoundBenchmark
         @Override
         public void onCommand(final Command command, final Reply reply)
         {
-            // There are none.
+            // The benchmark sends no commands.
         }
 
         @Override
@@ -91,7 +90,7 @@ public class QueryRoundBenchmark
     }
 
     /**
-     * Ends it.
+     * Stops the member.
      *
      * @throws IOException if its files cannot be removed.
      */
@@ -144,9 +143,9 @@ public class QueryRoundBenchmark
     }
 
     /**
-     * One at a time, and somebody else's thread asks it.
+     * One at a time, through a future.
      *
-     * @throws Exception if there was none.
+     * @throws Exception if there is no answer.
      */
     @Benchmark
     public byte[] future() throws Exception

@@ -22,7 +22,7 @@ import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.MappedJournal;
 
-/** How long a start takes with 1 GiB of batches of ten commands in the page cache, every checksum checked. */
+/** Measures startup with 1 GiB of ten-command batches in the page cache, verifying every checksum. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -75,7 +75,7 @@ public class RecoveryBenchmark
         directory.delete();
     }
 
-    /** Recovery's own walk. */
+    /** Only the scan that recovery performs. */
     @Benchmark
     public long scan()
     {
@@ -87,7 +87,7 @@ public class RecoveryBenchmark
         }
     }
 
-    /** A whole start of the journal: locks, maps, scans, forces what the last life has not; and an end. */
+    /** Opens the journal (locks, maps, scans, and syncs any unsynced data), and closes it. */
     @Benchmark
     public long openAndClose()
     {
@@ -97,7 +97,7 @@ public class RecoveryBenchmark
         }
     }
 
-    /** Looks on. */
+    /** Ignores all records. */
     private static final class Looker implements InspectionHandler
     {
         @Override

@@ -23,9 +23,9 @@ import org.openjdk.jmh.annotations.Warmup;
 import io.synod.memory.RingCluster;
 
 /**
- * What a slot costs the three members together, from the offer of its one command of 100 bytes until all three know it
- * decided. One thread does all the work, on ports in memory, so time is CPU time; with several slots in flight, as a
- * leader under load has them. {@code cpuNsPerSlot} is what the thread itself used, whatever else the machine did.
+ * Measures the total cost of a slot for three members, from the offer of its one 100-byte command until all know that
+ * it is decided. One thread does all the work in memory, so elapsed time is CPU time. Several slots are in flight, as
+ * under load. {@code cpuNsPerSlot} is the thread's own CPU time, which other processes do not affect.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -68,7 +68,7 @@ public class ReplicaBenchmark
     private long session;
     private long requests;
 
-    /** Three members, a leader among them, a session. */
+    /** Starts three members, elects a leader and opens a session. */
     @Setup
     public void startCluster()
     {

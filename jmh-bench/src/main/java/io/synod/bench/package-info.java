@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Measures what the other modules promise to be fast.
+ * Benchmarks of the other modules.
  *
  * <p>May import everything but {@code tools}.
  */

@@ -37,7 +37,7 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         CUT,
         /** The leader is cut off; all other links work. */
         CUT_LEADER,
-        /** The network is partitioned around the member. {@code other} is one of the {@link Shapes}. */
+        /** The network is partitioned around the member. {@code other} is one of the {@code Shapes}. */
         SHAPE,
         /** The link between member and other is restored. */
         HEAL,

@@ -11,9 +11,9 @@ import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
 /**
- * No replicated system, but the limit of all that are built on Aeron: a command takes the hops that it takes in each of
- * them, from the client to the leader, to the followers, back to the leader, and when a majority has it back to the
- * client. Nothing is written, nobody is elected, member 0 leads. One thread in each process.
+ * The upper bound for any replicated system built on Aeron. A command takes the same hops as in such a system: client
+ * to leader, to the followers, back to the leader, and back to the client once a majority has it. There is no disk and
+ * no election: member 0 leads. Each process has one thread.
  */
 public final class AeronRound implements Contender
 {
@@ -21,7 +21,7 @@ public final class AeronRound implements Contender
     static final int COMMANDS_STREAM_ID = 1;
     /** From the leader to a follower: its number in the leader's order, and the command. */
     static final int COPIES_STREAM_ID = 2;
-    /** From a follower to the leader: who it is, and the number through which it has all copies. */
+    /** From a follower to the leader: its id, and the number through which it has received all copies. */
     static final int RECEIPTS_STREAM_ID = 3;
     /** From the leader to the client: how many of its commands a majority has. */
     static final int ACKS_STREAM_ID = 4;

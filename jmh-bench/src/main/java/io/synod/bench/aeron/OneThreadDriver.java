@@ -22,12 +22,12 @@ import org.agrona.concurrent.NoOpLock;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** A media driver and its client on the thread that calls {@link #doWork()}: no thread hands anything to another. */
+/** A media driver and its client, both run by the thread that calls {@link #doWork()}, without any handoff. */
 public final class OneThreadDriver implements AutoCloseable
 {
     private static final long TIMEOUT_MS = 60_000;
     private static final int SOCKET_LENGTH = 2 << 20;
-    /** More does not fit the terms that Aeron Cluster has for its own messages. */
+    /** A larger MTU does not fit the term buffers that Aeron Cluster uses for its own messages. */
     private static final int MAX_IPC_MTU_LENGTH = 16 << 10;
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -87,7 +87,7 @@ public final class OneThreadDriver implements AutoCloseable
             .initialWindowLength(receiveLength)
             .performStorageChecks(false)
             .termBufferSparseFile(true)
-            // A process that did not get a processor for a while is no dead one.
+            // A process that was starved of CPU for a while must not be declared dead.
             .clientLivenessTimeoutNs(TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS))
             .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(2 * TIMEOUT_MS))
             .driverTimeoutMs(TIMEOUT_MS);
@@ -102,14 +102,14 @@ public final class OneThreadDriver implements AutoCloseable
         }
     }
 
-    /** In memory where there is some: its files are the shared memory of the driver and its client, not data. */
+    /** The driver's directory, in memory if possible, because its files are only shared memory. */
     private static String directory(final ClusterSetup setup, final int seatId)
     {
         final Path base = Files.isDirectory(MEMORY) ? MEMORY : setup.directory();
         return base.resolve("synod-bench-aeron-" + setup.port(seatId)).toString();
     }
 
-    /** More than the system grants would be refused. */
+    /** The socket buffer length that the system grants. Aeron would reject a larger one. */
     private static int granted(final SocketOption<Integer> option)
     {
         try (DatagramChannel channel = DatagramChannel.open())

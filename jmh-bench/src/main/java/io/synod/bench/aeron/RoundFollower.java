@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Takes copies, and says through which number it has them: once for all that came in one step. */
+/** Receives copies, and sends one cumulative receipt for all that arrived in a step. */
 final class RoundFollower implements RoundPart
 {
     /** Many for one receipt, and few enough for the receipt to come soon. */

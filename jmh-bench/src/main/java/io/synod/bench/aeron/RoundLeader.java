@@ -26,7 +26,7 @@ final class RoundLeader implements RoundPart
     private final Subscription commands;
     private final Subscription receipts;
     private final ExclusivePublication[] copies;
-    /** Through which number each follower was sent all; they differ while one of them takes no more. */
+    /** The last number sent to each follower. The values differ while a follower applies back pressure. */
     private final long[] sentThrough;
     private final long[] receivedThrough;
     private final long[] ranked;
@@ -70,7 +70,7 @@ final class RoundLeader implements RoundPart
             commands.controlledPoll(commandHandler, FRAGMENT_LIMIT);
     }
 
-    /** The client finds a leader only when all followers are there: a copy that nobody hears would be missing. */
+    /** Connects to the client only once all followers are connected, because earlier copies would be lost. */
     private int meet()
     {
         for (final ExclusivePublication copy : copies)
@@ -143,7 +143,7 @@ final class RoundLeader implements RoundPart
     {
         System.arraycopy(receivedThrough, 0, ranked, 0, ranked.length);
         Arrays.sort(ranked);
-        // Half of the followers, which is a majority with the leader: the lowest of the better half.
+        // Half of the followers form a majority with the leader, so take the lowest of the more advanced half.
         final long majorityThrough = ranked.length == 0 ? lastNumber : ranked[ranked.length / 2];
         if (majorityThrough > ackedThrough && AeronRound.isTaken(acks.tryClaim(AeronRound.NUMBER_LENGTH, claim)))
         {

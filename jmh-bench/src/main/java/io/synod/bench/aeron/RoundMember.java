@@ -8,7 +8,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 
-/** The thread of one member: runs its driver and its part. */
+/** The thread of one member, which runs its driver and its leader or follower role. */
 final class RoundMember implements Member
 {
     private final boolean isLeader;
@@ -30,7 +30,7 @@ final class RoundMember implements Member
 
     private void run(final ClusterSetup setup, final int memberId)
     {
-        // As a node in its mode YIELD.
+        // Like a node in the idle mode YIELD.
         final IdleStrategy idle = new YieldingIdleStrategy();
         try (OneThreadDriver driver = OneThreadDriver.launch(setup, memberId))
         {
@@ -38,7 +38,7 @@ final class RoundMember implements Member
                 new RoundLeader(driver.aeron(), setup) : new RoundFollower(driver.aeron(), setup, memberId);
             while (!isClosed)
             {
-                // The driver first: what it receives is handled, and what that sends leaves with its next turn.
+                // Run the driver first, so that what it receives is handled at once. Responses leave in its next turn.
                 idle.idle(driver.doWork() + part.doWork());
             }
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.aeron;
 
-/** What a member does beside running its driver. */
+/** The role of a member: leader or follower. */
 @FunctionalInterface
 interface RoundPart
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Bare Aeron: what the same hops cost without a protocol, and the driver that it shares with others on Aeron.
+ * Measures the same network hops on plain Aeron, without a protocol. Other Aeron contenders share its driver.
  *
  * <p>May import {@code system}.
  */

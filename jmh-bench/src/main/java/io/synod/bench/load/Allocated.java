@@ -20,7 +20,7 @@ final class Allocated
         return THREADS.getCurrentThreadAllocatedBytes();
     }
 
-    /** The thread that asks is left out: asking allocates. */
+    /** Excludes the calling thread, because this call allocates. */
     static long byAllOthers()
     {
         final long own = Thread.currentThread().getId();

@@ -21,9 +21,13 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.bench.system.Client;
 
 /**
- * A client in a process of its own. What it says on its standard output, a line each: {@code READY} when it is
- * connected, and then it waits for {@code GO}; {@code BEGIN} and {@code END} of the time that counts;
- * {@code RECOVERED ns} after each {@code KILLED nanoTime} that it is told; {@code DONE} when its files are written.
+ * A client in a separate process. It prints these lines:
+ * <ul>
+ * <li>{@code READY} when it is connected, after which it waits for {@code GO};
+ * <li>{@code BEGIN} and {@code END} around the measured time;
+ * <li>{@code RECOVERED ns} after each {@code KILLED nanoTime} that it receives;
+ * <li>{@code DONE} when its files are written.
+ * </ul>
  * It then waits for {@linkplain Orders#next another load}, or for the end of its input.
  */
 public final class ClientMain
@@ -53,7 +57,7 @@ public final class ClientMain
     public static void main(final String[] args) throws Exception
     {
         final RunSpec spec = RunSpec.read(Path.of(args[0]));
-        // So that it is found among the threads of its process, from outside.
+        // Named so that external tools can find this thread.
         Thread.currentThread().setName("bench-client-" + args[1]);
         try (Client client = spec.loadContender().connect(spec.setup()))
         {
@@ -65,7 +69,7 @@ public final class ClientMain
 
     private void run(final Path directory, final int clientId) throws IOException
     {
-        // What is asked for the first time loads much: not in the time that counts.
+        // The first calls load many classes, so make them before the measurement.
         Allocated.byAllOthers();
         system.getProcessCpuTime();
         out.println("READY");
@@ -126,7 +130,7 @@ public final class ClientMain
     {
         out.println("BEGIN");
         final long cpuNs = system.getProcessCpuTime();
-        // A contender's client may have threads of its own. What the asking itself allocates stays out.
+        // A contender's client may have its own threads. This order of calls excludes their own allocations.
         final long byOthers = Allocated.byAllOthers();
         final long byThisThread = Allocated.byThisThread();
         runUntil(pump, pump.toNs());

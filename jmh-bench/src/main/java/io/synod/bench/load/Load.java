@@ -6,18 +6,18 @@ import java.util.Properties;
 import org.agrona.BitUtil;
 
 /**
- * What one client does to a cluster.
+ * The load that one client generates.
  *
- * @param payload       bytes of a command; at least 8.
- * @param window        commands that may be unacknowledged at once.
- * @param rate          commands a second, for the kinds that go by the clock.
- * @param warmUpSeconds of the same load before anything is measured.
+ * @param payload       bytes per command; at least 8.
+ * @param window        maximum number of commands in flight.
+ * @param rate          commands per second, for the kinds with a fixed rate.
+ * @param warmUpSeconds how long the load runs before the measurement.
  * @param seconds       how long it is measured.
- * @param stopped       followers that stand still while it is measured.
+ * @param stopped       number of followers that are suspended during the measurement.
  */
 public record Load(Kind kind, int payload, int window, double rate, int warmUpSeconds, int seconds, int stopped)
 {
-    /** Commands whose times are remembered at once. */
+    /** The maximum number of commands whose send times can be tracked. */
     public static final int MAX_WINDOW = 1 << 20;
 
     /** A value of {@code warmUpSeconds}: the warm-up lasts until the client is told to measure. */
@@ -31,11 +31,11 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     /** How a client paces itself. */
     public enum Kind
     {
-        /** As many as the window lets it; each counts from when it was offered. */
+        /** As fast as the window allows. Latency counts from the offer. */
         WINDOW,
-        /** By the clock, whatever the cluster does; each counts from when it should have been offered. */
+        /** At a fixed rate, whatever the cluster does. Latency counts from the scheduled time. */
         OPEN,
-        /** By the clock too, while the leader is killed. */
+        /** At a fixed rate, while the leader is killed. */
         FAIL_OVER
     }
 
@@ -76,7 +76,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         this(kind, payload, window, rate, warmUpSeconds, seconds, 0);
     }
 
-    /** The same with followers that stand still. */
+    /** The same load with suspended followers. */
     public Load withStopped(final int followers)
     {
         return new Load(kind, payload, window, rate, warmUpSeconds, seconds, followers);
@@ -107,7 +107,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
             Integer.parseInt(from.getProperty("stopped")));
     }
 
-    /** For another process. */
+    /** Writes this load for another process. */
     public void write(final Properties to)
     {
         to.setProperty("kind", kind.name());
@@ -119,7 +119,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         to.setProperty("stopped", Integer.toString(stopped));
     }
 
-    /** In words for tables. */
+    /** Describes this load for tables. */
     public String describe()
     {
         final String commands = payload + " B, ";

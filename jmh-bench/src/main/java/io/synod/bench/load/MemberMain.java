@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import io.synod.bench.system.Member;
 
 /**
- * A member in a process of its own. It says {@code RUNNING}, answers each line {@code leads?} on its standard input
- * with {@code true} or {@code false}, each {@link #ALLOCATED} with a number, and ends in order when that input ends.
+ * A member in a separate process. It prints {@code RUNNING}, answers the input line {@code leads?} with {@code true} or
+ * {@code false} and {@link #ALLOCATED} with a number, and shuts down cleanly when its input ends.
  */
 public final class MemberMain
 {

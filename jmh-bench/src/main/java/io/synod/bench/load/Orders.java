@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** What a client is told on its standard input. A thread of its own reads it; the client only looks. */
+/** The orders that a client gets on its standard input. A separate thread reads them, so the client never blocks. */
 public final class Orders
 {
     /** Asks a client that is warming up for the number of commands acknowledged so far. */
@@ -122,7 +122,7 @@ public final class Orders
         return loads.poll();
     }
 
-    /** When the leader was killed, once for each time. */
+    /** Returns the time at which the leader was killed, once per kill; otherwise {@code Long.MAX_VALUE}. */
     long takeKill()
     {
         return killedNs.get() == Long.MAX_VALUE ? Long.MAX_VALUE : killedNs.getAndSet(Long.MAX_VALUE);
@@ -134,7 +134,7 @@ public final class Orders
         return go.getCount() == 0;
     }
 
-    /** Whether it is over. */
+    /** Whether the client must stop. */
     public boolean isToStop()
     {
         return isToStop;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.load;
 
-/** When the next command may be offered, and from when on it counts. */
+/** Decides when the next command may be offered, and from which time its latency is measured. */
 interface Pace
 {
-    /** Of a load. */
+    /** Returns the pace of a load. */
     static Pace of(final Load load, final long startNs)
     {
         return load.kind() == Load.Kind.WINDOW ? new Unpaced() : new ByTheClock(startNs, 1e9 / load.rate());
@@ -16,7 +16,7 @@ interface Pace
     /** Takes the command that is due, and returns the time from which its latency counts. */
     long take(long nowNs);
 
-    /** As soon as there is room. */
+    /** Offers commands as soon as the window allows. */
     final class Unpaced implements Pace
     {
         @Override
@@ -32,7 +32,7 @@ interface Pace
         }
     }
 
-    /** What could not be offered in time is late from when it should have been: no coordinated omission. */
+    /** A fixed rate. Latency counts from the scheduled time, which avoids coordinated omission. */
     final class ByTheClock implements Pace
     {
         private final long startNs;

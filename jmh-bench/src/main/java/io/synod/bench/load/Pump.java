@@ -90,7 +90,7 @@ final class Pump implements Client.Acks
         longestGapNs = 0;
     }
 
-    /** One turn: offers what is due, and hears what was acknowledged. */
+    /** One iteration: offers the commands that are due, and polls for acknowledgements. */
     int turn(final long atNs)
     {
         return hear(offerDue(atNs), atNs);
@@ -100,7 +100,7 @@ final class Pump implements Client.Acks
     private int hear(final int offeredNow, final long atNs)
     {
         final int work = offeredNow + client.poll(this);
-        // One that is due and was not offered waits for an acknowledgement: the window is full, or the client is.
+        // A command that is due but not offered waits for an acknowledgement, because of back pressure.
         final boolean isDueSoon = !pace.isDue(atNs) && pace.isDue(atNs + AWAKE_AGAIN_NS);
         if (work > 0 || isDueSoon || !client.awaitAck(SLEEP_NS))
         {
@@ -129,15 +129,15 @@ final class Pump implements Client.Acks
     }
 
     /**
-     * Hears what is still under way, and offers what was due in the time that counts: what a slow cluster kept from
-     * being offered is late, and not left out.
+     * Polls for the remaining acknowledgements, and offers the commands that were due during the measurement. Commands
+     * that a slow cluster has delayed thus count as late, instead of being omitted.
      */
     int drain()
     {
         return hear(load.kind() == Load.Kind.OPEN ? offerDue(toNs - 1) : 0, toNs - 1);
     }
 
-    /** Whether nothing is under way any more, and nothing was left out. */
+    /** Whether no command is in flight, and all that were due have been offered. */
     boolean isDrained()
     {
         return inFlight() == 0 && (load.kind() != Load.Kind.OPEN || !pace.isDue(toNs - 1));
@@ -174,7 +174,7 @@ final class Pump implements Client.Acks
         }
         if (ackNs - fromNs >= 0 && lastAckNs - toNs < 0)
         {
-            // The one that the end falls into is in it as a whole.
+            // A gap that spans the end of the measurement counts in full.
             gaps.add(Math.max(lastAckNs, fromNs), ackNs);
         }
         lastAckNs = ackNs;
@@ -185,7 +185,7 @@ final class Pump implements Client.Acks
         }
     }
 
-    /** The leader was killed: what was offered after it counts as the recovery. */
+    /** The leader was killed. Recovery ends when a command offered after this time is acknowledged. */
     void onLeaderKilled(final long atNs)
     {
         recoveredNs = 0;
@@ -213,7 +213,7 @@ final class Pump implements Client.Acks
         return offered - acks;
     }
 
-    /** Those that were late are in it, those that never came are not. */
+    /** Includes late commands, but not those that were never acknowledged. */
     Histogram latencies()
     {
         return latencies;
@@ -247,7 +247,7 @@ final class Pump implements Client.Acks
         return longestGapNs;
     }
 
-    /** What was due and could not even be offered is among them. To be asked at the end. */
+    /** The number of unacknowledged commands, including those that were due but never offered. Call it at the end. */
     long neverAcked()
     {
         long neverOffered = 0;

@@ -10,13 +10,13 @@ import java.util.List;
 
 import org.agrona.collections.LongArrayList;
 
-/** Longer times between two acknowledgements of a client. Its file has a line for each: beginning and end. */
+/** The long gaps between a client's acknowledgements. Its file has a line for each, with start and end. */
 public final class GapLog
 {
-    /** Shorter ones are not kept: they are usual. */
+    /** Shorter gaps are normal, and are not recorded. */
     public static final long MIN_NS = 5_000_000L;
 
-    /** Made with room for more than a long run has, so that nothing is allocated while it runs. */
+    /** Preallocated for more than a long run needs, so that nothing is allocated during the run. */
     private final LongArrayList ends = new LongArrayList(1 << 16, 0);
 
     /** Keeps the gap between two acknowledgements if it is long. */
@@ -36,9 +36,9 @@ public final class GapLog
     }
 
     /**
-     * For another process.
+     * Writes the gaps for another process.
      *
-     * @throws IOException if it cannot be written.
+     * @throws IOException if the file cannot be written.
      */
     public void write(final Path file) throws IOException
     {

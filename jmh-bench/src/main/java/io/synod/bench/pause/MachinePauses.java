@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What the machine itself adds: how long a thread that wants to sleep for a millisecond, and to do nothing else, is
- * kept from it. The idea is that of jHiccup (G. Tene). It cannot tell the machine from its own JVM: a collection or
- * another safepoint there counts as the machine's, so nothing else of weight may run in that process.
+ * Measures the pauses that the machine causes, as jHiccup (G. Tene) does: by how much a thread oversleeps a
+ * millisecond. Garbage collections and other safepoints of this JVM count as the machine's, so no other heavy work may
+ * run in this process.
  */
 public final class MachinePauses implements AutoCloseable
 {

@@ -22,7 +22,7 @@ public final class SafepointLog
     /** Makes a JVM write the log into a directory, with the id of its process in the file's name. */
     public static List<String> jvmOptions(final Path directory)
     {
-        // async: the thread that logs would wait for a busy disk, and all others for that thread.
+        // Log asynchronously, or a busy disk would block the logging thread, and with it all others.
         return List.of("-Xlog:async", "-Xlog:safepoint:file=" + directory.resolve("safepoints-%p.log") +
             ":timenanos:filecount=0");
     }

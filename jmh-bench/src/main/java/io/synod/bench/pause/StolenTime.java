@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** How much of the processors' time a virtual machine's host gave to others, as Linux counts it. Elsewhere none. */
+/** Measures steal time: the CPU time that a hypervisor gave to other virtual machines. Zero except on Linux. */
 public final class StolenTime
 {
     private static final Path PROCESSORS = Path.of("/proc/stat");
-    /** User, nice, system, idle, waiting for disks, two kinds of interrupts, stolen; what follows is part of these. */
+    /** The fields user, nice, system, idle, iowait, irq, softirq and steal. Later fields are included in these. */
     private static final int FIELDS = 8;
 
     private final Path file;

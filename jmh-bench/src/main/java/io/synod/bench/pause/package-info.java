@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Pauses with their times: of the machine, of threads, of JVMs, and of the acknowledgements that they explain or not.
+ * Records pauses of the machine, threads and JVMs, and the gaps in acknowledgements that they may explain.
  *
  * <p>May import no other package of this module.
  */

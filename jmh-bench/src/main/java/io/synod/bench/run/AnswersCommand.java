@@ -14,7 +14,7 @@ import io.synod.bench.synod.AnswersMain;
 import io.synod.bench.synod.SynodContender;
 import io.synod.protocol.ConfigException;
 
-/** What answers and queries cost, beside commands alone. */
+/** Compares the cost of submits and queries with that of plain appends. */
 @Command(
     name = "answers", mixinStandardHelpOptions = true,
     description = "Measures the latency and throughput (1,024 in flight) of appends, submits and queries from one " +

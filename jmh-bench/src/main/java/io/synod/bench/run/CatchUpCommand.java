@@ -15,7 +15,7 @@ import io.synod.bench.synod.MemberCounters;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.protocol.ConfigException;
 
-/** A member that was away. */
+/** Measures how a restarted follower catches up. */
 @Command(
     name = "catchup", mixinStandardHelpOptions = true,
     description = "Kills a follower, lets it miss many commands, and restarts it under load. Measures the time until " +
@@ -75,7 +75,7 @@ final class CatchUpCommand extends SynodCommand
             final double runsSeconds = secondsSince(startNs);
             final MemberCounters back = new MemberCounters(setup, away);
             final long head = rate.leader().decidedThrough();
-            // Its chain moves with the leader's: what is new is stored, though it lacks what is old.
+            // It votes once it accepts new entries, although it still lacks the old ones.
             await(client, "the member does not vote", () -> back.acceptedThrough() > head);
             final double votesSeconds = secondsSince(startNs);
             final long decided = rate.leader().decidedSequence();

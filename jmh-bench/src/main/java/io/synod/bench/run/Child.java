@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.bench.pause.CpuTime;
 import io.synod.testkit.JavaProcess;
 
-/** A process of a run, with its children; what it says on standard error goes to a file. */
+/** A process of a run, with its children. Its standard error goes to a file. */
 final class Child extends JavaProcess implements AutoCloseable
 {
     private static final String ENDED = "(ended)";
@@ -97,7 +97,7 @@ final class Child extends JavaProcess implements AutoCloseable
         }
     }
 
-    /** Lets it go on for a while. Fails when it ends. */
+    /** Lets the process run for a while, and fails if it exits. */
     void letRun(final Duration time)
     {
         final long deadlineNs = System.nanoTime() + time.toNanos();
@@ -140,7 +140,7 @@ final class Child extends JavaProcess implements AutoCloseable
         return CpuTime.ofCompilers(process().pid()).totalNs();
     }
 
-    /** Lets it end in order, and kills it if it does not. */
+    /** Lets the process shut down cleanly, and kills it if it does not. */
     @Override
     public void close()
     {

@@ -17,8 +17,8 @@ import io.synod.bench.system.Contender;
 import io.synod.protocol.ConfigException;
 
 /**
- * Where a contender's classes are: in this program, or in a directory of jars of its own, so that no two contenders'
- * libraries meet.
+ * Locates a contender's classes: in this program, or in a separate directory of jars, which keeps the contenders'
+ * libraries from conflicting.
  */
 final class ClassPaths
 {
@@ -43,7 +43,7 @@ final class ClassPaths
         return !jars(contender).isEmpty();
     }
 
-    /** The contender, for what it says of itself. */
+    /** Loads a contender in this process, to read its name and settings. */
     Contender load(final String name)
     {
         for (final Contender each : ServiceLoader.load(Contender.class))

@@ -15,11 +15,11 @@ import picocli.CommandLine.Option;
 import io.synod.bench.synod.SynodContender;
 import io.synod.protocol.ConfigException;
 
-/** What all the commands that put clusters under load take. */
+/** The options of all commands that put clusters under load. */
 class ClusterOptions
 {
     private static final int TUNED_MTU_LENGTH = 8192;
-    /** A heap that was never touched makes the first collections wait for memory, 100 ms and more. */
+    /** The heap is pretouched, because otherwise the first collections wait 100 ms or more for page faults. */
     private static final List<String> TUNED_HEAP =
         List.of("-Xms256m", "-Xmx1g", "-XX:+AlwaysPreTouch", "-XX:+UseParallelGC", "-XX:ParallelGCThreads=1");
     /** The flag that {@code synod node} adds to {@code jvm.flags}. */

@@ -29,7 +29,7 @@ import io.synod.bench.system.Contender;
 final class ClusterRun implements AutoCloseable
 {
     private static final Duration FAIL_OVER_LIMIT = Duration.ofSeconds(90);
-    /** For a member that was started again, to hear of the others and to catch up. */
+    /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
     private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(BenchOptions.WARM_UP_LIMIT_SECONDS);
     /** A cluster that has run another load is mostly compiled, and gets this fraction of the warm-up limit. */
@@ -74,7 +74,7 @@ final class ClusterRun implements AutoCloseable
         return measure(load, round, warmUp(load, false, warmUpLimit.dividedBy(LATER_LOAD_DIVISOR)), kills);
     }
 
-    /** What is asked for the first time loads much, for a tenth of a second: not in the time that counts. */
+    /** Calls each probe once before the measurement, because the first call spends about 100 ms loading classes. */
     private void askOnce()
     {
         processes.membersCpuNs();
@@ -142,7 +142,7 @@ final class ClusterRun implements AutoCloseable
         return times.stream().mapToLong(CpuTime::userNs).sum();
     }
 
-    /** The longest pause of the machine until then. */
+    /** Waits until the measurement ends, and returns the machine's longest pause during it. */
     private long awaitEnd(final Load load, final Duration limit)
     {
         final List<Child> stopped = new ArrayList<>();

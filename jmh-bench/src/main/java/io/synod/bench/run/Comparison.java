@@ -19,7 +19,7 @@ import io.synod.bench.system.Contender;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
-/** All contenders under all loads, round by round: A B A B, so that a noisy minute meets all of them. */
+/** Runs all contenders under all loads in alternating rounds (A B A B), so that a noisy period affects all of them. */
 final class Comparison
 {
     private final ClassPaths classPaths;
@@ -148,7 +148,7 @@ final class Comparison
             screen.flush();
             return;
         }
-        // Gigabytes of journals.
+        // The directory holds gigabytes of journals.
         IoUtil.delete(directory.toFile(), false);
     }
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import io.synod.bench.synod.MemberCounters;
 import io.synod.bench.system.ClusterSetup;
 
-/** Commands that a cluster decides a second, as its leader counts them. */
+/** Measures the commands decided per second, from the leader's counters. */
 final class DecidedRate
 {
     private final MemberCounters leader;
@@ -31,13 +31,13 @@ final class DecidedRate
         fromSequence = leader.decidedSequence();
     }
 
-    /** Since the beginning. */
+    /** The rate since counting began. */
     double perSecond()
     {
         return (leader.decidedSequence() - fromSequence) * 1e9 / Math.max(1, System.nanoTime() - fromNs);
     }
 
-    /** Begins anew, and lets the load run for that many seconds. */
+    /** Restarts the count, lets the load run for that many seconds, and returns the rate. */
     double over(final int seconds, final Child client)
     {
         begin();

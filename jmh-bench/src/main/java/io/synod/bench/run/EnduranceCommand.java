@@ -21,7 +21,7 @@ import io.synod.bench.synod.MemberCounters;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.protocol.ConfigException;
 
-/** Whether a cluster is as fast after many minutes, and what its log takes of the disk. */
+/** Measures throughput and disk usage over many minutes. */
 @Command(
     name = "endurance", mixinStandardHelpOptions = true,
     description = "Samples throughput and disk usage over many minutes, then kills and restarts a follower and " +
@@ -103,7 +103,7 @@ final class EnduranceCommand extends SynodCommand
         return most;
     }
 
-    /** Members remove and rename files meanwhile: those that are gone count for nothing. */
+    /** The total size of a directory. Files that members remove or rename meanwhile are ignored. */
     private static long length(final Path directory)
     {
         final LongAdder sum = new LongAdder();

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
-/** The leader is killed. */
+/** Measures failover after the leader is killed. */
 @Command(
     name = "failover", mixinStandardHelpOptions = true,
     description = "Kills the leader five times per run, and measures the time until a command offered after the kill " +

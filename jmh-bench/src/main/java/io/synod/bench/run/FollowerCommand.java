@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import io.synod.bench.load.Load;
 import io.synod.protocol.ConfigException;
 
-/** What a follower that stands still costs the others. */
+/** Measures how a suspended follower affects throughput. */
 @Command(
     name = "follower", mixinStandardHelpOptions = true,
     description =

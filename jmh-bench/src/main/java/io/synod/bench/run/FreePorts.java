@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.LoopbackPorts;
 
-/** Ports of the loopback address, one behind the other, that nobody has, for UDP and for TCP. */
+/** Finds consecutive loopback ports that are free for both UDP and TCP. */
 final class FreePorts
 {
     private static final int FIRST = 10_000;

@@ -13,8 +13,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 /**
- * All latencies of all runs, in HdrHistogram's own format, for its tools: {@code synod.latency-1.round-2} is the tag of
- * Synod's second run of what is drawn in {@code latency-1.svg}. Values are nanoseconds.
+ * Writes the latencies of all runs as an HdrHistogram log, in nanoseconds. The tag {@code synod.latency-1.round-2} is
+ * Synod's second run of the case that is plotted in {@code latency-1.svg}.
  */
 final class HistogramFile
 {

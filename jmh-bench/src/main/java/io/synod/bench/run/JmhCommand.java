@@ -12,7 +12,7 @@ import picocli.CommandLine.Unmatched;
 
 import io.synod.bench.BenchMain;
 
-/** The benchmarks of the parts. */
+/** Runs the JMH microbenchmarks. */
 @Command(name = "jmh", description = "Runs the JMH microbenchmarks, with JMH's own arguments; see bench jmh -h.")
 final class JmhCommand implements Callable<Integer>
 {

@@ -32,7 +32,7 @@ import io.synod.snapshot.SnapshotWriter;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.KeyspaceView;
 
-/** What a store of many keys takes. */
+/** Measures the memory and snapshot cost of a store with many keys. */
 @Command(
     name = "keys", mixinStandardHelpOptions = true,
     description = "Measures a store with many keys in this JVM: memory, snapshot time, and put latency during a " +
@@ -94,7 +94,7 @@ final class KeysCommand implements Callable<Integer>
 
     private SnapshotInfo write(final Keyspace keyspace, final SnapshotStore snapshots)
     {
-        // A member that takes a snapshot has done its work for a while: the JVM has compiled it.
+        // Warm up the JIT, because a real member has been running for a while when it takes a snapshot.
         putFor(keyspace, WARM_UP_NS);
         final long fromNs = System.nanoTime();
         final KeyspaceView view = keyspace.freeze();
@@ -115,7 +115,7 @@ final class KeysCommand implements Callable<Integer>
         return putUntil(keyspace, () -> System.nanoTime() - endNs >= 0);
     }
 
-    /** Puts keys at the asked rate, and says how long one took, and how long after its time one was done, at most. */
+    /** Puts keys at the requested rate. Reports the longest put, and the longest delay from due time to completion. */
     private String putUntil(final Keyspace keyspace, final BooleanSupplier isDone)
     {
         long longestNs = 0;
@@ -140,7 +140,7 @@ final class KeysCommand implements Callable<Integer>
         }
     }
 
-    /** As a member does it. */
+    /** Writes the snapshot as a member does. */
     private static SnapshotInfo write(final KeyspaceView view, final SnapshotStore snapshots)
     {
         try (view; SnapshotWriter writer = snapshots.create(new SnapshotHead(1, 1, 1, 0, 1)))

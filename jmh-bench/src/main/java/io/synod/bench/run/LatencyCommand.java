@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
 
-/** One command in flight. */
+/** Measures latency with one command in flight. */
 @Command(
     name = "latency", mixinStandardHelpOptions = true,
     description = "Measures latency with one command in flight.")

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 import io.synod.bench.load.Load;
 
-/** A result in one line, as it comes. */
+/** Formats a result as one line of progress output. */
 final class Lines
 {
     private Lines()

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that puts clusters under loads of its own, and says what came of it. */
+/** The base of the commands that run a list of loads on clusters and report the results. */
 abstract class LoadCommand implements Callable<Integer>
 {
     @Spec

@@ -5,10 +5,10 @@ import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
 
-/** One client's load beside which something else happens. */
+/** The options of one client's background load, which runs while something else is measured. */
 final class LoadOptions
 {
-    /** It ends with what happens beside it. */
+    /** Only an upper limit: the load ends with the measurement. */
     private static final int AT_MOST_SECONDS = 3600;
 
     @Option(

@@ -25,7 +25,7 @@ import io.synod.bench.tree.ManyNodes;
 import io.synod.bench.tree.TreeLoad;
 import io.synod.protocol.ConfigException;
 
-/** What many nodes and watches of ZooKeeper's clients take, of Synod and of a ZooKeeper. */
+/** Compares Synod and ZooKeeper under many znodes and watches. */
 @Command(
     name = "znodes", mixinStandardHelpOptions = true,
     description = "Compares Synod's ZooKeeper gateway with ZooKeeper under many znodes and watches: memory, the " +
@@ -102,7 +102,7 @@ final class ManyNodesCommand implements Callable<Integer>
         {
             final long fromNs = System.nanoTime();
             client.create(nodes, payload);
-            // Where a heap is too small for them, it says so.
+            // This read fails if a heap is too small for the nodes.
             client.read(nodes - 1);
             add(String.format(Locale.ROOT, "%,d nodes created, a hundred at once", nodes), seconds(fromNs));
         }
@@ -170,7 +170,7 @@ final class ManyNodesCommand implements Callable<Integer>
             Locale.ROOT, "%,d MiB, of it live heap %,d", cluster.residentMebibytes(memberId), live);
     }
 
-    /** What is left after a collection. The JDK's own tool tells. */
+    /** The live heap after a garbage collection, as reported by {@code jcmd}. */
     private static long liveMebibytes(final TreeCluster cluster, final int memberId) throws IOException
     {
         final String pid = Long.toString(cluster.processes().members().get(memberId).process().pid());

@@ -6,10 +6,10 @@ import java.util.Locale;
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
-/** What Synod shall reach: most are ratios to Aeron Cluster in the same run, fail-over is in milliseconds. */
+/** A performance target for Synod. Most are ratios to Aeron Cluster in the same run; failover is in milliseconds. */
 record Mark(double limit, boolean isLeast, boolean isRatio)
 {
-    /** Whom the ratios are to. */
+    /** The system that the ratios refer to. */
     static final String RIVAL = "aeron-cluster";
 
     private static final double MAX_OF_P50 = 0.33;
@@ -21,7 +21,7 @@ record Mark(double limit, boolean isLeast, boolean isRatio)
     private static final double MAX_FAST_MS = 80;
     private static final int HEAVY = 1024;
 
-    /** The mark of a figure; null if there is none. */
+    /** The target for a figure; null if there is none. */
     static Mark of(final Case row, final Metric metric)
     {
         if (row.load().payload() > HEAVY)

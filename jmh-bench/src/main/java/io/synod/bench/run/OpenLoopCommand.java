@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
 
-/** By the clock. */
+/** Measures latency at a fixed rate. */
 @Command(
     name = "openloop", mixinStandardHelpOptions = true,
     description = "Offers commands at a fixed rate, whatever the cluster does. Latency is measured from each " +

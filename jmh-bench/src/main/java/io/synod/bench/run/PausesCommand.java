@@ -24,7 +24,7 @@ import io.synod.bench.pause.Span;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.protocol.ConfigException;
 
-/** The longest times without an acknowledgement. */
+/** Lists the longest gaps between acknowledgements. */
 @Command(
     name = "pauses", mixinStandardHelpOptions = true,
     description = "Lists the longest gaps between acknowledgements at a steady rate, with the JVM safepoints (such " +
@@ -85,7 +85,7 @@ final class PausesCommand extends SynodCommand
             leader = run.processes().awaitLeader();
             names = run.processes().names();
         }
-        // A JVM has written all of its log when it has ended.
+        // A JVM's safepoint log is complete only after it has exited.
         final List<Safepoint> safepoints = new ArrayList<>();
         for (final Map.Entry<Long, String> each : names.entrySet())
         {
@@ -119,7 +119,7 @@ final class PausesCommand extends SynodCommand
             .collect(Collectors.joining("; "));
     }
 
-    /** Of this machine, so that its own logs can be searched for the cause. */
+    /** The local time of day, so that the machine's own logs can be searched for the cause. */
     private static String timeOfDay(final long atNs)
     {
         return LocalTime.now(ZoneId.systemDefault()).minusNanos(System.nanoTime() - atNs).format(TIME);

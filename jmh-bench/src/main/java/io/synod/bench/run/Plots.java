@@ -25,9 +25,12 @@ import org.knowm.xchart.style.Styler;
 import io.synod.bench.load.Load;
 
 /**
- * Pictures for light and dark pages, SVG without a background: latency by percentile for each load, all rounds of a
- * contender as one line; latency by rate for loads that go by the clock, if they are more than two; and throughput by
- * length of commands, if there is more than one, for each profile.
+ * Draws SVG plots with transparent backgrounds, for light and dark pages:
+ * <ul>
+ * <li>latency by percentile for each load, with all rounds of a contender as one line;
+ * <li>latency by rate, if there are at least three fixed-rate loads;
+ * <li>throughput by command length for each profile, if there is more than one length.
+ * </ul>
  */
 final class Plots
 {
@@ -37,7 +40,7 @@ final class Plots
     private static final int MIN_RATES = 3;
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
     private static final double MICROS = 1e3;
-    /** Neither is lost on white, nor on black. */
+    /** These colors are visible on both white and black. */
     private static final Color INK = new Color(0x80, 0x80, 0x80);
     private static final Color GRID = new Color(0x80, 0x80, 0x80, 0x50);
     private static final Color NONE = new Color(0, 0, 0, 0);

@@ -10,7 +10,7 @@ import io.synod.bench.pause.CpuTime;
  */
 record ProcessUse(Role role, CpuTime cpu, long allocated)
 {
-    /** What the process was when the measurement ended. */
+    /** The role of the process when the measurement ended. */
     enum Role
     {
         LEADER, FOLLOWER, CLIENT

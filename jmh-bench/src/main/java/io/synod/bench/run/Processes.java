@@ -18,7 +18,7 @@ import io.synod.bench.load.RunSpec;
 import io.synod.bench.system.Contender;
 import io.synod.testkit.JavaProcess;
 
-/** The members of one cluster, and those that use it, each a process of its own. */
+/** The processes of one cluster's members and clients. */
 final class Processes implements AutoCloseable
 {
     static final Duration START_LIMIT = Duration.ofSeconds(90);
@@ -55,7 +55,7 @@ final class Processes implements AutoCloseable
         members.forEach(member -> member.await("RUNNING", START_LIMIT));
     }
 
-    /** Starts one that was killed; it may not be running yet when this returns. */
+    /** Restarts a killed member. It may not be running yet when this returns. */
     Child startAgain(final int memberId)
     {
         members.get(memberId).awaitEnd(START_LIMIT.toSeconds());
@@ -63,7 +63,7 @@ final class Processes implements AutoCloseable
         return members.get(memberId);
     }
 
-    /** Connected, and told to begin. */
+    /** Starts clients, waits until they are connected, and tells them to begin. */
     List<Child> startClients(final int count)
     {
         final List<Child> clients = new ArrayList<>();
@@ -85,7 +85,7 @@ final class Processes implements AutoCloseable
         return client;
     }
 
-    /** One more that uses the cluster. Its arguments come after the file of the run. */
+    /** Starts another process that uses the cluster. Its arguments follow the path of the run's file. */
     Child startOther(final Class<?> main, final String name, final String... args)
     {
         final Child other = start(main, name, args);
@@ -133,7 +133,7 @@ final class Processes implements AutoCloseable
         return Collections.unmodifiableList(members);
     }
 
-    /** Of all processes that were started, by their ids. */
+    /** The names of all processes that were started, by process id. */
     Map<Long, String> names()
     {
         return Collections.unmodifiableMap(names);
@@ -157,7 +157,7 @@ final class Processes implements AutoCloseable
         return members.stream().mapToLong(member -> Long.parseLong(member.await("", START_LIMIT))).toArray();
     }
 
-    /** The member that says so of itself; a member that was just started may not know yet. */
+    /** Waits until a member reports that it leads, and returns its id. */
     int awaitLeader()
     {
         final long deadlineNs = System.nanoTime() + LEADER_LIMIT.toNanos();
@@ -180,7 +180,7 @@ final class Processes implements AutoCloseable
     public void close()
     {
         CloseHelper.closeAll(others);
-        // All at once: one that ends alone hands over to others that are to end too.
+        // Stop all at once, or each leader would hand over to a member that is about to stop too.
         members.parallelStream().forEach(Child::close);
     }
 }

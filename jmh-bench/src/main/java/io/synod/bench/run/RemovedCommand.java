@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 
 import io.synod.protocol.ConfigException;
 
-/** The name of a command that is gone, so that a script which calls it is told so. */
+/** Keeps the name of a removed command, so that scripts which call it get a clear error. */
 @Command(name = RemovedCommand.NAME, hidden = true)
 final class RemovedCommand implements Callable<Integer>
 {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import io.synod.bench.system.Contender;
 import io.synod.member.Release;
 
-/** What a comparison leaves behind: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. */
+/** Writes the results of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. */
 final class Report
 {
     private final BenchOptions options;
@@ -124,7 +124,7 @@ final class Report
         return String.join("", lines);
     }
 
-    /** As it was typed in, without what stands before the command's name. */
+    /** The command line as it was typed, starting at the command's name. */
     static String command(final CommandSpec spec)
     {
         return spec.commandLine().getParent().getCommandName() + " " +

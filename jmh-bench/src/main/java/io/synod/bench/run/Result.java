@@ -8,18 +8,18 @@ import org.HdrHistogram.Histogram;
 import io.synod.bench.load.RunSpec;
 
 /**
- * What one run of one cluster measured.
+ * The measurements of one run of one cluster.
  *
- * @param clients       how many ran at once, all with the same load.
- * @param round         from 1.
- * @param acks          of all clients, in the time that counts.
- * @param neverAcked    commands that were offered and never acknowledged.
- * @param latencies     of all clients, nanoseconds.
- * @param pauseNs       longest time for which the machine did not run a thread that only sleeps, beside the run.
- * @param membersCpuNs  processor time of all members in the time that counts.
- * @param clientsCpuNs  the same for all clients.
- * @param processes     what each process used in that time, leader first; empty if a leader was killed.
- * @param recoveriesNs  for each kill of a leader, until a command that was offered after it was acknowledged.
+ * @param clients      number of concurrent clients, all with the same load.
+ * @param round        from 1.
+ * @param acks         acknowledgements of all clients during the measurement.
+ * @param neverAcked   commands that were offered and never acknowledged.
+ * @param latencies    of all clients, in nanoseconds.
+ * @param pauseNs      the machine's longest pause, as seen by a thread that only sleeps.
+ * @param membersCpuNs CPU time of all members during the measurement.
+ * @param clientsCpuNs the same for all clients.
+ * @param processes    what each process used in that time, leader first; empty if a leader was killed.
+ * @param recoveriesNs for each killed leader, the time until a command offered after the kill was acknowledged.
  */
 record Result(
     RunSpec spec,
@@ -43,26 +43,26 @@ record Result(
         return acks / (double)spec.load().seconds();
     }
 
-    /** Of all members and clients; the same figure as microseconds a command. */
+    /** CPU time of all members and clients. The figure equals microseconds per command. */
     double cpuSecondsPerMillion()
     {
         return acks == 0 ? Double.NaN : (membersCpuNs + clientsCpuNs) / NANOS_PER_MICRO / acks;
     }
 
-    /** Bytes, by the one process that allocated most: the leader, where it hears many senders. */
+    /** Bytes per command of the process that allocated most, which is the leader if it has many senders. */
     double allocatedMostPerCommand()
     {
         return acks == 0 ? Double.NaN : allocatedMost() / (double)acks;
     }
 
-    /** Bytes, by all other members and clients together. */
+    /** Bytes per command of all other members and clients together. */
     double allocatedByOthersPerCommand()
     {
         return acks == 0 ? Double.NaN :
             (processes.stream().mapToLong(ProcessUse::allocated).sum() - allocatedMost()) / (double)acks;
     }
 
-    /** Bytes, by the member that allocated most. */
+    /** Bytes per command of the member that allocated most. */
     double allocatedByMemberPerCommand()
     {
         return processes.stream().filter(each -> each.role() != ProcessUse.Role.CLIENT)
@@ -90,7 +90,7 @@ record Result(
         return conditions.stolen();
     }
 
-    /** Not a number if nothing was acknowledged: that would be no merit. */
+    /** A latency percentile. NaN if nothing was acknowledged, because 0 would look like a good result. */
     double micros(final double percentile)
     {
         return latencies.getTotalCount() == 0 ? Double.NaN :

@@ -67,7 +67,7 @@ final class RigCluster implements AutoCloseable
         members[id] = processes.start(id, "member-" + id, classPath, RigMember.class, args);
     }
 
-    /** Stops a member in order. */
+    /** Stops a member cleanly. */
     void stop(final int id)
     {
         members[id].close();

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 import io.synod.protocol.ConfigException;
 
-/** Where one run writes. */
+/** Creates the output directory of one run. */
 final class RunDirectory
 {
     private RunDirectory()

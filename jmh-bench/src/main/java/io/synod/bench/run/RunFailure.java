@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-/** A run came to no figures. */
+/** A run has failed to produce results. */
 final class RunFailure extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

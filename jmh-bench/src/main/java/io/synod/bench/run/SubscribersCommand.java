@@ -14,7 +14,7 @@ import io.synod.bench.synod.SubscriberMain;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.protocol.ConfigException;
 
-/** What many readers cost those that append, and how far they are behind. */
+/** Measures how many subscribers affect throughput, and how far they lag. */
 @Command(
     name = "subscribers", mixinStandardHelpOptions = true,
     description = "Measures throughput with and without many subscriptions to one follower, all in one process, and " +

@@ -19,7 +19,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 
-/** A command that asks one cluster of Synod something that others are not asked. */
+/** The base of the commands that measure one Synod cluster, without comparing it with other systems. */
 abstract class SynodCommand implements Callable<Integer>
 {
     @Spec
@@ -37,13 +37,13 @@ abstract class SynodCommand implements Callable<Integer>
         return "synod";
     }
 
-    /** Options for the JVM of each process, beside those that were asked for. */
+    /** JVM options for each process, in addition to those from the command line. */
     List<String> jvmOptions(final Path directory)
     {
         return List.of();
     }
 
-    /** Runs it, and says what came of it: Markdown. */
+    /** Runs the measurement, and returns the result as Markdown. */
     abstract String measure(Launch launch) throws IOException;
 
     /** All that a run needs to begin. The directory of the spec exists, and is empty. */
@@ -75,7 +75,7 @@ abstract class SynodCommand implements Callable<Integer>
         RunDirectory.create(directory);
         final String found =
             measure(new Launch(runSpec, contender, jvmOptions, options.classPaths().of(contender())));
-        // Gigabytes of journals. Where it failed they stay, with the logs.
+        // Gigabytes of journals. After a failure they are kept, with the logs.
         IoUtil.delete(directory.toFile(), false);
         final String text = found + "\n" + options.members() + " members; " + Report.machine() + ". `" +
             Report.command(spec) + "`\n\n- " + contender.settings(setup) + "\n- JVM flags: " +

@@ -67,7 +67,7 @@ final class Table
             median + " (" + metric.format(sorted[0]) + " to " + metric.format(sorted[sorted.length - 1]) + ")";
     }
 
-    /** Those of one row and one contender. */
+    /** The results of one row and one contender. */
     static List<Result> of(final Case row, final String contender, final List<Result> results)
     {
         return results.stream()

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Load;
 
-/** As many as it takes. */
+/** Measures peak throughput. */
 @Command(
     name = "throughput", mixinStandardHelpOptions = true,
     description = "Measures peak throughput with a bounded number of commands in flight.")

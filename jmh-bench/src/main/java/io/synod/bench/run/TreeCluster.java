@@ -26,7 +26,7 @@ record TreeCluster(String name, ClusterSetup setup, Contender contender, Process
 
     private static final int PAYLOAD = 100;
 
-    /** Those of a system, by the options of a command; settings are for Synod alone. */
+    /** Starts the members of a system with a command's options. The settings apply only to Synod. */
     static TreeCluster start(final String system, final ClusterOptions options)
     {
         final Path directory = options.out().resolve(system);
@@ -63,7 +63,7 @@ record TreeCluster(String name, ClusterSetup setup, Contender contender, Process
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId));
     }
 
-    /** What Linux counts as a member's memory. */
+    /** A member's resident memory, as Linux reports it. */
     long residentMebibytes(final int memberId) throws IOException
     {
         final Path status =
@@ -84,7 +84,7 @@ record TreeCluster(String name, ClusterSetup setup, Contender contender, Process
         processes.close();
     }
 
-    /** Where a run has failed they stay, with the logs. */
+    /** Call this only after a successful run, so that a failed one leaves its files and logs. */
     void deleteFiles()
     {
         IoUtil.delete(setup.directory().toFile(), false);

@@ -13,7 +13,7 @@ import io.synod.bench.load.Load;
 import io.synod.bench.synod.WatcherMain;
 import io.synod.protocol.ConfigException;
 
-/** What many watches cost those that put. */
+/** Measures how many watches affect the rate of puts. */
 @Command(
     name = "watches", mixinStandardHelpOptions = true,
     description = "Measures store puts with and without another process that has a watch on each key. One watch's " +

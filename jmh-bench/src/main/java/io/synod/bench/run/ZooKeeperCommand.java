@@ -27,7 +27,7 @@ import io.synod.bench.tree.TreeLoad.Figures;
 import io.synod.bench.tree.TreeLoad.Kind;
 import io.synod.protocol.ConfigException;
 
-/** How fast ZooKeeper's clients are served, by Synod and by a ZooKeeper. */
+/** Compares Synod's ZooKeeper gateway with ZooKeeper. */
 @Command(
     name = "zookeeper", mixinStandardHelpOptions = true,
     description = "Compares Synod's ZooKeeper gateway with ZooKeeper. Both run throughout, and get the same load in " +
@@ -36,7 +36,7 @@ final class ZooKeeperCommand implements Callable<Integer>
 {
     private static final double NANOS_PER_MICRO = 1e3;
     private static final int WARM_UP_PARTS = 3;
-    /** Compilers wait until something has run often: that takes long with one client. */
+    /** The warm-up uses many clients, because one would take long to run the code often enough for the JIT. */
     private static final int WARM_CLIENTS = 60;
     private static final int WARM_IN_FLIGHT = 10;
 
@@ -135,7 +135,7 @@ final class ZooKeeperCommand implements Callable<Integer>
         return spec.commandLine().getOut();
     }
 
-    /** A JVM compiles first what runs often, and again when the load changes. */
+    /** Warms up with each kind of load, because the JIT recompiles when the load changes. */
     private void warmUp(final TreeCluster cluster) throws IOException
     {
         final double secondsOfPart = warmUpSeconds / WARM_UP_PARTS / 2 / kinds.size();

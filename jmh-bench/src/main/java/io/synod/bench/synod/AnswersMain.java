@@ -24,12 +24,12 @@ import io.synod.recipes.HeldLock;
 import io.synod.store.Store;
 
 /**
- * What commands, commands with their answers, and queries cost, with futures and without. One process and one thread
- * ask; it does each kind for some seconds, one at a time and many at once, and prints a line for each.
+ * Measures appends, submits and queries from one thread, with futures and with polling. It runs each kind for some
+ * seconds, both one at a time and with many in flight, and prints a line for each.
  */
 public final class AnswersMain
 {
-    /** Begins a line: the kind, median and 99th percentile of one at a time in nanoseconds, and how many a second. */
+    /** Prefix of a result line: the kind, the median and p99 latency in nanoseconds, and the rate per second. */
     public static final String ROW = "ROW ";
 
     /** All kinds, in the order in which they are measured. */
@@ -37,20 +37,20 @@ public final class AnswersMain
         "append", "produce", "submit", "query-linearizable", "query-local",
         "polled-append", "polled-query-linearizable", "polled-query-local");
 
-    /** Kinds for members that host a store, beside the one that any log has. */
+    /** The kinds for members that host a store: a plain append, and the store's operations. */
     public static final List<String> STORE_KINDS = List.of("append", "put", "get", "lock-and-release");
 
     private static final int WINDOW = 1024;
     private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The kinds take turns, so that what else the machine does slows all of them down. */
+    /** The kinds take turns, so that other load on the machine affects all of them equally. */
     private static final long TURN_NS = 200_000_000L;
 
     private AnswersMain()
     {
     }
 
-    /** Locks that nobody else wants, one after the other. */
+    /** Acquires and releases uncontended locks in turn. */
     private static final class Locking implements Requests.Sender
     {
         private final List<Acquirable> locks;
@@ -191,7 +191,7 @@ public final class AnswersMain
         }
     }
 
-    /** How many a second. */
+    /** Returns the rate per second with a full window. */
     private static long many(final Requests requests) throws InterruptedException, ExecutionException
     {
         final long beginNs = System.nanoTime();

@@ -10,7 +10,7 @@ import org.agrona.concurrent.status.CountersReader;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.node.NodeFile;
 
-/** The counters of a member that runs in another process of this machine, read without asking it. */
+/** Reads the counters of a member in another process on this machine, directly from its file. */
 public final class MemberCounters
 {
     private final Map<String, Integer> ids = new HashMap<>();
@@ -18,7 +18,7 @@ public final class MemberCounters
     private final boolean isMachineHosted;
 
     /**
-     * Opens those of a member that says it is running: each start makes new ones.
+     * Opens a member's counters. Call it once the member is running, because each start creates new ones.
      *
      * @throws IOException if it has none.
      */
@@ -29,7 +29,7 @@ public final class MemberCounters
             counters = new CountersReader(file.countersMetadata(), file.countersValues());
         }
         isMachineHosted = setup.options().containsKey(SynodContender.STATE);
-        // Behind a colon stands what they count.
+        // A label is the counter's name, a colon, and a description.
         counters.forEach((final int id, final String label) -> ids.put(label.split(":", 2)[0], id));
     }
 

@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * A state machine with a large state of numbers outside the heap: each command adds to one of them. Its snapshots are
- * frozen without a copy of everything: while one is written, a page is copied before it is first changed.
+ * A state machine with a large off-heap array of numbers, one of which each command increases. Snapshots are
+ * copy-on-write: while one is being written, a page is copied before its first change.
  */
 final class PagedState implements ReplicatedStateMachine
 {
@@ -85,7 +85,7 @@ final class PagedState implements ReplicatedStateMachine
         }
     }
 
-    /** The state at one command. The thread that writes and that of the state machine claim the pages. */
+    /** A frozen state. The snapshot thread and the state machine's thread compete to claim each page. */
     private final class Frozen implements Snapshot
     {
         private static final int UNCHANGED = 0;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 
-/** Requests of one kind. One thread sends them, and waits until there is an answer, or room for the next one. */
+/** Sends requests of one kind from one thread, which waits for an answer or for space in the window. */
 interface Requests extends AutoCloseable
 {
     /** Makes futures. */
@@ -15,7 +15,7 @@ interface Requests extends AutoCloseable
         CompletableFuture<?> send() throws InterruptedException;
     }
 
-    /** Sends one, and waits until there are fewer than this without an answer. */
+    /** Sends one request, and waits until fewer than {@code window} are in flight. */
     void send(int window) throws InterruptedException, ExecutionException;
 
     /** Waits for all answers. */
@@ -24,7 +24,7 @@ interface Requests extends AutoCloseable
     @Override
     void close();
 
-    /** Of any thread, with futures. */
+    /** Requests that return futures. */
     final class OfFutures implements Requests
     {
         private static final int CAPACITY = 1 << 20;

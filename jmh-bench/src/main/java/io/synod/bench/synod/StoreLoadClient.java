@@ -22,7 +22,7 @@ final class StoreLoadClient implements Client
 {
     private static final int LIMIT = 1 << 14;
     private static final byte[] FIRST_VALUE = "bench".getBytes(StandardCharsets.US_ASCII);
-    /** In turn. */
+    /** The number of keys, which are used in turn. */
     static final int KEYS = 10_000;
 
     private final Queue<Call> calls = new ArrayDeque<>(LIMIT);
@@ -100,7 +100,7 @@ final class StoreLoadClient implements Client
         }
         catch (final ExecutionException | TimeoutException ex)
         {
-            // The next poll tells.
+            // The next poll reports the outcome.
             return oldest.answer().isDone();
         }
         return true;

@@ -22,19 +22,19 @@ import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
 /**
- * Subscriptions to one member, all in a process of their own, with one media driver. It says {@code READY} when all are
- * served, counts from {@code GO} on, and ends at any other order with {@link #READ}.
+ * A process with many subscriptions to one member, on one media driver. It prints {@code READY} when all are served,
+ * counts from {@code GO} on, and at any other order prints {@link #READ} and exits.
  */
 public final class SubscriberMain
 {
     /**
-     * Begins the last line: commands read by all together, their median, 99th percentile and longest way from the
-     * leader to a subscriber in nanoseconds, and the last sequence that all have read.
+     * Prefix of the last line: the total of commands read; the median, p99 and maximum latency from the leader to a
+     * subscriber in nanoseconds; and the last sequence that all have read.
      */
     public static final String READ = "READ ";
 
     private static final int LIMIT = 100;
-    /** A client with many subscriptions has memory for them. */
+    /** Small, so that a client has enough memory for many subscriptions. */
     private static final int TERM_LENGTH = 256 << 10;
     private static final long LONGEST_NS = TimeUnit.HOURS.toNanos(1);
 

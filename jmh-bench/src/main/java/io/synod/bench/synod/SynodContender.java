@@ -109,13 +109,13 @@ public final class SynodContender implements Contender
         return SynodClient.connect(ClientConfig.load(clientProperties(setup)));
     }
 
-    /** Of a client of the whole cluster. */
+    /** The options of a client of the whole cluster. */
     static Properties clientProperties(final ClusterSetup setup)
     {
         return clientProperties(setup, members(setup));
     }
 
-    /** Of a client that is to speak to this member alone. */
+    /** The options of a client that connects to this member only. */
     static Properties clientProperties(final ClusterSetup setup, final int memberId)
     {
         return clientProperties(setup, member(setup, memberId));

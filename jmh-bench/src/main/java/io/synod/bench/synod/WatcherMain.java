@@ -21,12 +21,12 @@ import io.synod.store.Store;
 import io.synod.store.Watch;
 
 /**
- * Watches of a store, each for a key of its own, all in one process. The listener of the first one never comes back. It
- * says {@code READY} when all have begun, and ends at an order with {@link #TOLD}.
+ * A process with many watches of a store, each on its own key. The first watch's listener blocks forever. It prints
+ * {@code READY} when all have started, and at the next order prints {@link #TOLD} and exits.
  */
 public final class WatcherMain
 {
-    /** Begins the last line: how many changes the watches were told. */
+    /** Prefix of the last line: the number of changes that the watches received. */
     public static final String TOLD = "TOLD ";
 
     private WatcherMain()

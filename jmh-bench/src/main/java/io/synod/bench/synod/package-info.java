@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Synod as one of those that are put under load, and what only Synod is asked.
+ * Synod as a contender, and the measurements that apply only to Synod.
  *
  * <p>May import {@code load} and {@code system}.
  */

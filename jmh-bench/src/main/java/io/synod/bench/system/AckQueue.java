@@ -7,9 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Brings acknowledgements that a library tells on threads of its own to the thread of a {@link Client}. That thread
- * sleeps while there are none and it has nothing to offer: where there are fewer processors than threads, one that only
- * asks keeps the library's threads, and the compilers of all members, from theirs.
+ * Passes acknowledgements from a library's threads to the thread of a {@link Client}. That thread sleeps while it has
+ * nothing to do: with fewer cores than threads, polling would take CPU time from the library's threads and from the
+ * members' JIT compilers.
  */
 public final class AckQueue
 {
@@ -20,7 +20,7 @@ public final class AckQueue
     private int inFlight;
     private volatile Thread sleeper;
 
-    /** For up to {@code limit} commands under way, a power of two. */
+    /** A queue for up to {@code limit} commands in flight, which must be a power of two. */
     public AckQueue(final int limit)
     {
         this.limit = limit;
@@ -28,8 +28,8 @@ public final class AckQueue
     }
 
     /**
-     * Counts a command that is to be sent, or returns false if too many are under way. Each one that is counted must be
-     * reported as {@link #acked} or {@link #lost} later. On the client's thread.
+     * Counts a command that is about to be sent, or returns false if too many are in flight. Each counted command must
+     * later be reported as {@link #acked} or {@link #lost}. Call it on the client's thread.
      */
     public boolean begin()
     {
@@ -47,7 +47,7 @@ public final class AckQueue
         add(number);
     }
 
-    /** On any thread: a command has failed, or nobody knows. */
+    /** On any thread: a command has failed, or its outcome is unknown. */
     public void lost()
     {
         add(LOST);
@@ -79,7 +79,7 @@ public final class AckQueue
         });
     }
 
-    /** On the client's thread, which sleeps if none has ended and some are under way. */
+    /** On the client's thread: sleeps if commands are in flight and none has completed. */
     public boolean await(final long atMostNs)
     {
         if (inFlight > 0 && ended.isEmpty())

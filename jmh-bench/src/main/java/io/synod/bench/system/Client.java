@@ -3,7 +3,7 @@ package io.synod.bench.system;
 
 import org.agrona.DirectBuffer;
 
-/** Offers commands and hears of those that are decided. One thread; only {@link #awaitAck} may block it. */
+/** Offers commands and receives their acknowledgements. Used by one thread; only {@link #awaitAck} may block. */
 public interface Client extends AutoCloseable
 {
     /** Called before each load, with nothing in flight, for a system whose manual has other settings for latency. */
@@ -24,9 +24,9 @@ public interface Client extends AutoCloseable
     int poll(Acks acks);
 
     /**
-     * Called when there is nothing to offer for {@code atMostNs}: a client that hears of acknowledgements on other
-     * threads may sleep until one comes, and leave them the processor. Returns whether there is something to poll for;
-     * false if it does not wait.
+     * Called when there is nothing to offer for {@code atMostNs}. A client that receives acknowledgements on other
+     * threads may sleep until one arrives, to leave them the CPU. Returns whether there is something to poll; false if
+     * it does not wait.
      */
     default boolean awaitAck(final long atMostNs)
     {
@@ -36,11 +36,11 @@ public interface Client extends AutoCloseable
     @Override
     void close();
 
-    /** Hears of acknowledgements. */
+    /** Receives acknowledgements. */
     @FunctionalInterface
     interface Acks
     {
-        /** A majority has it, as durable as the setup asks. */
+        /** A majority has the command, with the durability that the setup requires. */
         void onAck(long number);
     }
 }

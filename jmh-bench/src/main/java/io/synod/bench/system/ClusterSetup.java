@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What all contenders are asked to be: the same for all of one comparison.
+ * The cluster configuration that all contenders of one comparison must use.
  *
- * @param members   of the cluster, all on this machine; an odd number.
- * @param firstPort of the ports that are free for it: each member has 20, from {@link #port} on.
- * @param directory for all that it writes; each member takes {@link #directoryOf}.
- * @param isForced  whether a command is acknowledged when a majority has forced it to disk, or when a majority has
- *                  written it.
- * @param mtuLength bytes of a datagram, for those that send datagrams.
- * @param options   further ones, by name, for the contender that knows them.
+ * @param members   number of members, all on this machine; an odd number.
+ * @param firstPort the first of the free ports. Each member has 20, from {@link #port} on.
+ * @param directory for all files. Each member uses {@link #directoryOf}.
+ * @param isForced  whether a command is acknowledged once a majority has synced it to disk, rather than only written
+ *                  it.
+ * @param mtuLength bytes per datagram, for systems that use UDP.
+ * @param options   additional options by name, for the contenders that know them.
  */
 public record ClusterSetup(
     int members,
@@ -27,12 +27,12 @@ public record ClusterSetup(
     /** Ports for each member. */
     public static final int PORTS = 20;
 
-    /** How soon a dead leader is found. */
+    /** How quickly a dead leader is detected. */
     public enum FailOver
     {
-        /** As it comes. */
+        /** The system's default timeouts. */
         DEFAULT,
-        /** As soon as the system can be asked to. */
+        /** The shortest timeouts that the system supports. */
         FAST,
         /** Synod's defaults for every system: a heartbeat every 60 ms, and an election after 300 ms of silence. */
         EQUAL

@@ -4,8 +4,8 @@ package io.synod.bench.system;
 import java.util.List;
 
 /**
- * A replicated system that can be put under load: how to run one member of it, and how to connect a client. Found by
- * {@link java.util.ServiceLoader}. Members and clients are processes of their own; each makes its own instance.
+ * A replicated system that can be put under load: how to run one member, and how to connect a client. Found by
+ * {@link java.util.ServiceLoader}. Each member and client is a separate process with its own instance.
  */
 public interface Contender
 {
@@ -15,13 +15,13 @@ public interface Contender
     /** Name on the command line and in the tables: lower case, with hyphens. */
     String name();
 
-    /** Options that the JVMs of its members and clients need beside those that all get. */
+    /** JVM options that its members and clients need, in addition to the common ones. */
     default List<String> jvmOptions()
     {
         return List.of();
     }
 
-    /** Whether others go on when its leader dies. Without a protocol they cannot, and there is nothing to measure. */
+    /** Whether the cluster survives the death of its leader. If not, failover is not measured. */
     default boolean survivesItsLeader()
     {
         return true;
@@ -39,7 +39,7 @@ public interface Contender
         return false;
     }
 
-    /** What was chosen where the system leaves a choice, as its users would write it: one line for the report. */
+    /** One line for the report with the chosen settings, in the system's own notation. */
     String settings(ClusterSetup setup);
 
     /** Starts a member in this process; ids count from 0. It need not have found the others when this returns. */

@@ -7,7 +7,7 @@ public interface Member extends AutoCloseable
     /** Whether it leads, as far as it knows. Called from another thread than the member's own. */
     boolean isLeader();
 
-    /** Ends it in order. */
+    /** Stops the member cleanly. */
     @Override
     void close();
 }

@@ -11,7 +11,7 @@ import java.nio.channels.SocketChannel;
 /** A client with a session. It checks that replies come in the order of its requests, and that none is an error. */
 final class Connection implements AutoCloseable
 {
-    /** Of replies that are told to whoever has sent the request. */
+    /** Notified of each reply. */
     interface Replies
     {
         void onReply();
@@ -21,7 +21,7 @@ final class Connection implements AutoCloseable
 
     private static final int TIMEOUT_MS = 40_000;
     private static final int EVENT_XID = -1;
-    /** Behind length, number and zxid. */
+    /** The offset of a reply's error code, after the length, the xid and the zxid. */
     private static final int ERROR_AT = 2 * Integer.BYTES + Long.BYTES;
 
     private final SocketChannel channel;
@@ -76,7 +76,7 @@ final class Connection implements AutoCloseable
         write(request);
     }
 
-    /** Sends a request, and waits for its reply. Call this as long as the channel blocks. Returns the error, or 0. */
+    /** Sends a request and waits for its reply. The channel must be in blocking mode. Returns the error code, or 0. */
     int call(final ByteBuffer request) throws IOException
     {
         send(request);
@@ -120,7 +120,7 @@ final class Connection implements AutoCloseable
         }
     }
 
-    /** Reads what has come. */
+    /** Reads the replies and events that have arrived. */
     void read(final Replies replies) throws IOException
     {
         fill();

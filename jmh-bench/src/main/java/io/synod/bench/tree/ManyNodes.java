@@ -52,7 +52,7 @@ public final class ManyNodes implements AutoCloseable
         awaitReplies(0);
     }
 
-    /** Sends one more request when not too many are under way. */
+    /** Sends one more request, after waiting until few enough are in flight. */
     private void sendOne(final ByteBuffer request) throws IOException
     {
         awaitReplies(IN_FLIGHT);

@@ -4,7 +4,7 @@ package io.synod.bench.tree;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Requests of ZooKeeper's protocol, each with its length before it and room for its number. */
+/** Builds requests of ZooKeeper's protocol, each with a length prefix and space for its xid. */
 final class Request
 {
     static final int CREATE = 1;
@@ -27,13 +27,13 @@ final class Request
         return ByteBuffer.allocateDirect(3 * Integer.BYTES + length).putInt(0).putInt(0).putInt(type);
     }
 
-    /** Writes its length before it. */
+    /** Finishes a request by writing its length prefix. */
     private static ByteBuffer end(final ByteBuffer request)
     {
         return request.flip().putInt(0, request.limit() - Integer.BYTES);
     }
 
-    /** The number by which its reply is known. */
+    /** Sets the xid, which identifies the reply. */
     static void number(final ByteBuffer request, final int xid)
     {
         request.putInt(XID_AT, xid);

@@ -15,8 +15,8 @@ import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 
 /**
- * Many clients on one thread, each with a session and a node of its own. What they send is the same bytes again and
- * again, and of replies they read no more than they must: so the processors are left to the servers.
+ * Runs many clients on one thread, each with its own session and znode. They resend the same bytes and parse as little
+ * of each reply as possible, to leave the CPU to the servers.
  */
 public final class TreeLoad implements AutoCloseable
 {
@@ -31,7 +31,7 @@ public final class TreeLoad implements AutoCloseable
         CREATE
     }
 
-    /** What came of it. */
+    /** The results of a run. */
     public record Figures(long requests, double rate, double medianUs, double p99Us, double longestUs)
     {
     }
@@ -48,7 +48,7 @@ public final class TreeLoad implements AutoCloseable
         private final String path;
         private final ByteBuffer set;
         private final ByteBuffer get;
-        /** When those that are under way were sent; replies come in the same order. */
+        /** The send times of the requests in flight. Replies arrive in the same order. */
         private final long[] sentNs = new long[MAX_IN_FLIGHT];
         private int first;
         private int answered;
@@ -94,7 +94,7 @@ public final class TreeLoad implements AutoCloseable
         }
     }
 
-    /** Requests of one client; a power of two. */
+    /** The maximum number of requests in flight per client; a power of two. */
     public static final int MAX_IN_FLIGHT = 1 << 10;
 
     private final Histogram latencies = new Histogram(TimeUnit.MINUTES.toNanos(10), 3);
@@ -104,8 +104,8 @@ public final class TreeLoad implements AutoCloseable
     private final List<Client> clients = new ArrayList<>();
 
     /**
-     * Opens sessions at all servers in turn, with {@code payload} bytes of data in each node. The leader comes first,
-     * so that a single client is there.
+     * Opens sessions at all servers in turn, with {@code payload} bytes of data in each node. The leader is listed
+     * first, so that a single client connects to it.
      */
     public TreeLoad(final List<InetSocketAddress> servers, final int count, final int payload) throws IOException
     {
@@ -137,7 +137,7 @@ public final class TreeLoad implements AutoCloseable
         }
     }
 
-    /** Puts the servers under load, with {@code inFlight} requests of each client under way at once. */
+    /** Puts the servers under load, with {@code inFlight} requests in flight per client. */
     public Figures run(final Kind kind, final int inFlight, final double seconds) throws IOException
     {
         latencies.reset();

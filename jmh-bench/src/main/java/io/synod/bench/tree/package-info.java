@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * A load for servers that speak ZooKeeper's protocol, whoever made them.
+ * A load generator for any server that speaks ZooKeeper's protocol.
  *
  * <p>May import no other package of this module.
  */
