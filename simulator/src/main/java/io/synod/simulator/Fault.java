@@ -7,9 +7,9 @@ import io.synod.annotation.Internal;
  * One planned fault. The plan is drawn before the run, so that faults can be left out one by one when a failure is
  * shrunk.
  *
- * @param member the affected member, or the first end of a link.
- * @param other  the other end of a link, or a parameter whose meaning depends on the kind.
- * @param amount a duration, or a fraction in millionths.
+ * @param member whom it strikes; the first end of a link.
+ * @param other  the other end of a link; else a further choice.
+ * @param amount of time, or a fraction in millionths.
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
@@ -23,9 +23,9 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
      */
     public enum Kind
     {
-        /** The member crashes and restarts after {@code amount}. A random part of its unsynced data survives. */
+        /** The member dies and starts again after {@code amount}; how much unforced data is left is drawn then. */
         CRASH,
-        /** The member crashes at its {@code other}-th journal, disk or network call from now. */
+        /** The member dies at its {@code other}-th call of a port from now. */
         CRASH_INSIDE,
         /** All members die. */
         CRASH_ALL,
@@ -37,9 +37,9 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         CUT,
         /** The leader is cut off; all other links work. */
         CUT_LEADER,
-        /** The network is partitioned around the member. {@code other} is one of the {@code Shapes}. */
+        /** All links change to a shape around the member; {@code other} says which. */
         SHAPE,
-        /** The link between member and other is restored. */
+        /** Member and other hear each other again. */
         HEAL,
         /** All links work again. */
         HEAL_ALL,
@@ -47,15 +47,13 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         FLAP,
         /** The member's wall clock steps by {@code amount}. */
         CLOCK_STEP,
-        /** Each fsync takes {@code amount} longer for a while. */
+        /** Forces take {@code amount} longer for a while. */
         SLOW_DISK,
-        /** The next fsync fails, which stops the member. */
+        /** The next force fails: the member ends. */
         FAILING_DISK,
-        /** The disk is full for the duration {@code amount}, which may extend beyond the fault phase. */
+        /** The disk is full for {@code amount} of time, which may last until the members are healed, or longer. */
         FULL_DISK,
-        /**
-         * The member crashes, and a durable record is corrupted: its header if {@code other} is 0, otherwise its body.
-         */
+        /** The member dies, and its disk has lost a durable record: its body, or, if {@code other} is 0, its header. */
         ROT,
         /** A member is added, promoted, demoted, removed or replaced; {@code other} says which. */
         CHANGE_MEMBERS,
@@ -67,16 +65,13 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         EXPIRE,
         /** The link between the member and client {@code other} is cut for {@code amount}. */
         CLIENT_CUT,
-        /**
-         * Frames in flight between the member and a client are lost. The upper half of {@code other} selects the
-         * streams.
-         */
+        /** What is under way on it is lost: on the streams that the upper half of {@code other} says. */
         CLIENT_LOSS,
-        /** Client {@code other} is paused for {@code amount}. */
+        /** Client {@code other} stands still for {@code amount}. */
         CLIENT_PAUSE,
         /** Client {@code other} dies. */
         CLIENT_VANISH,
-        /** A backup is taken. After {@code amount}, all members are replaced by new ones that are restored from it. */
+        /** A backup is taken. After {@code amount} all members are gone, and new ones go on from it. */
         RESTORE
     }
 }
