@@ -221,7 +221,8 @@ public final class PublicApi
             names(method.getGenericParameterTypes()) + "): " + name(method.getGenericReturnType()) +
             thrown(method.getGenericExceptionTypes());
         own.add(line);
-        if (Modifier.isAbstract(method.getModifiers()))
+        // An annotation's element with a default value is abstract too, but no use of the annotation has to set it.
+        if (Modifier.isAbstract(method.getModifiers()) && method.getDefaultValue() == null)
         {
             own.add(IMPLEMENT + line);
         }
