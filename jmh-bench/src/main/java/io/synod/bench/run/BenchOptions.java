@@ -23,7 +23,8 @@ final class BenchOptions extends ClusterOptions
 
     /** The warm-up on systems that do not show what the JIT compilers do. */
     private static final int BLIND_WARM_UP_SECONDS = 10;
-    private static final Set<String> SYNODS = Set.of("synod", "store", "topic", "gateway", "zookeeper-gateway");
+    private static final Set<String> SYNODS =
+        Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway");
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",

@@ -15,8 +15,8 @@ import io.synod.protocol.ConfigException;
     name = "topic",
     mixinStandardHelpOptions = true,
     description = "Produces to a topic of 16 partitions and consumes it, and measures from the send to the consumer. " +
-        "Compare with --against nats,kafka. The report lists each system's settings; --forced makes each " +
-        "fsync before it acknowledges.")
+        "Compare with --against nats,kafka, or numbered-topic for a producer with a stable identity. The report " +
+        "lists each system's settings; --forced makes each fsync before it acknowledges.")
 final class TopicCommand extends LoadCommand
 {
     @Option(

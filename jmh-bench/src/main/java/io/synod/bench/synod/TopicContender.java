@@ -3,8 +3,11 @@ package io.synod.bench.synod;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.agrona.CloseHelper;
 
@@ -16,15 +19,53 @@ import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 import io.synod.bench.system.TopicLoad;
 import io.synod.node.SynodClient;
+import io.synod.topics.NumberedProducer;
 import io.synod.topics.Producer;
+import io.synod.topics.ProducerRecord;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
 /** A topic on Synod, under a {@link TopicLoad}. */
-public final class TopicContender implements Contender
+public sealed class TopicContender implements Contender
 {
     private final SynodContender synod = new SynodContender();
+
+    /** The same with a producer that has a stable identity. */
+    public static final class Numbered extends TopicContender
+    {
+        @Override
+        public String name()
+        {
+            return "numbered-topic";
+        }
+
+        @Override
+        public String settings(final ClusterSetup setup)
+        {
+            return super.settings(setup).replace("Producer.send", "NumberedProducer.send");
+        }
+
+        @Override
+        Sender senderTo(final Topic topic) throws InterruptedException
+        {
+            // Closing the client closes the producer.
+            final NumberedProducer<byte[]> producer = topic.openProducer("bench-" + UUID.randomUUID(), Codec.bytes());
+            final AtomicLong numbers = new AtomicLong();
+            return (key, value) -> producer.send(numbers.incrementAndGet(), ProducerRecord.ofBinary(key, value));
+        }
+    }
+
+    interface Sender
+    {
+        CompletableFuture<?> send(byte[] key, byte[] value) throws InterruptedException;
+    }
+
+    Sender senderTo(final Topic topic) throws InterruptedException
+    {
+        final Producer<byte[]> producer = topic.producer(Codec.bytes());
+        return (key, value) -> producer.sendBinary(key, value, Map.of());
+    }
 
     @Override
     public String name()
@@ -59,7 +100,7 @@ public final class TopicContender implements Contender
         final Topic topic = Topics.on(client.logs())
             .create(TopicLoad.NAME, TopicLoad.PARTITIONS, LogOptions.defaults().withReplicas(setup.members()))
             .get(1, TimeUnit.MINUTES);
-        final Producer<byte[]> producer = topic.producer(Codec.bytes());
+        final Sender sender = senderTo(topic);
         return new TopicLoad()
         {
             private final TopicListener listener =
@@ -68,7 +109,7 @@ public final class TopicContender implements Contender
             @Override
             protected void send(final byte[] key, final byte[] value) throws InterruptedException
             {
-                final Future<?> unused = producer.sendBinary(key, value, Map.of()).whenComplete(this::onSent);
+                final Future<?> unused = sender.send(key, value).whenComplete(this::onSent);
             }
 
             @Override
