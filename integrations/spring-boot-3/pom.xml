@@ -14,6 +14,8 @@
     <description>Tests that run the starter with the class path of a Spring Boot 3 application</description>
 
     <properties>
+        <!-- Boot 3.5.7's version. The parent's would win, and does not fit Boot's other Jackson jars. -->
+        <jackson.version>2.19.2</jackson.version>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <synod.moduleName>io.synod.spring.boot3</synod.moduleName>
