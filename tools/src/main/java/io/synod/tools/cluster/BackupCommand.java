@@ -173,7 +173,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
         catch (final IOException notWritten)
         {
-            return complain(nameOf(target) + " was not written: " + BackupWords.reasonOf(notWritten));
+            return complain(nameOf(target) + " was not written: " + Mistakes.describe(notWritten));
         }
     }
 
@@ -326,7 +326,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
         catch (final IOException notRemoved)
         {
-            return complain("older backups were not deleted: " + BackupWords.reasonOf(notRemoved));
+            return complain("older backups were not deleted: " + Mistakes.describe(notRemoved));
         }
     }
 }

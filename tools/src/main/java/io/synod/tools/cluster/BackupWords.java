@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cluster;
 
-import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.List;
 
@@ -13,7 +10,7 @@ import io.synod.diagnosis.StatusWords;
 import io.synod.topics.TopicGap;
 import io.synod.topics.format.TopicParts;
 
-/** Says what a backup holds, or why it cannot be read or written. */
+/** Says what a backup holds. */
 final class BackupWords
 {
     private static final int MAX_NAMED = 8;
@@ -51,15 +48,5 @@ final class BackupWords
             .map(log -> new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE)).toList();
         return TopicParts.allIn(logs).stream().filter(parts -> !parts.missing().isEmpty())
             .map(parts -> new TopicGap(parts.names().topic(), parts.missing())).toList();
-    }
-
-    /** Explains an error. The first two exception types have only a file name as their message. */
-    static String reasonOf(final IOException problem)
-    {
-        if (problem instanceof AccessDeniedException)
-        {
-            return "user " + System.getProperty("user.name") + " has no permission for " + problem.getMessage();
-        }
-        return problem instanceof NoSuchFileException ? "there is no " + problem.getMessage() : problem.getMessage();
     }
 }

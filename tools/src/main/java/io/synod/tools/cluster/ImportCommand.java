@@ -76,7 +76,7 @@ abstract class ImportCommand extends LogsTool
         }
         catch (final IOException ex)
         {
-            return complain("not restored: " + BackupWords.reasonOf(ex));
+            return complain("not restored: " + Mistakes.describe(ex));
         }
     }
 

@@ -4,6 +4,8 @@ package io.synod.tools.cluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.util.function.IntSupplier;
 
 import picocli.CommandLine;
@@ -149,8 +151,18 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     public static String reasonOf(final IOException problem)
     {
         final Throwable cause = problem.getCause();
-        return BackupWords.reasonOf(problem) +
+        return describe(problem) +
             (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage());
+    }
+
+    /** Explains an error, without its cause. Two exception types have only a file name as their message. */
+    static String describe(final IOException problem)
+    {
+        if (problem instanceof AccessDeniedException)
+        {
+            return "user " + System.getProperty("user.name") + " has no permission for " + problem.getMessage();
+        }
+        return problem instanceof NoSuchFileException ? "there is no " + problem.getMessage() : problem.getMessage();
     }
 
     private static boolean isDropped(final Throwable problem)

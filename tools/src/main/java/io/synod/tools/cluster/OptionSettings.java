@@ -66,7 +66,7 @@ class OptionSettings
             properties.keySet().retainAll(SHARED);
         }
         final Properties ofGateways = GatewayOptions.takeFrom(overridden(properties, commandLine));
-        if (!(spec.commandLine().getCommand() instanceof GatewayCommand))
+        if (!(spec.commandLine().getCommand() instanceof ServiceCommand))
         {
             warnIgnored(ofGateways::containsKey, "by this command: it is for gateways");
         }

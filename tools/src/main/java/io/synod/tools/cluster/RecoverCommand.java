@@ -117,7 +117,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         }
         catch (final IOException failed)
         {
-            return complain("nothing was written: " + BackupWords.reasonOf(failed));
+            return complain("nothing was written: " + Mistakes.describe(failed));
         }
         finally
         {

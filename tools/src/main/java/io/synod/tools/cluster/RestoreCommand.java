@@ -88,7 +88,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         }
         catch (final IOException failed)
         {
-            return complain("not restored: " + BackupWords.reasonOf(failed));
+            return complain("not restored: " + Mistakes.describe(failed));
         }
         finally
         {

@@ -89,7 +89,7 @@ final class SurvivingCopy implements LogCopy
         }
         catch (final IOException ex)
         {
-            throw new UncheckedIOException(directory + ": " + BackupWords.reasonOf(ex), ex);
+            throw new UncheckedIOException(directory + ": " + Mistakes.describe(ex), ex);
         }
     }
 

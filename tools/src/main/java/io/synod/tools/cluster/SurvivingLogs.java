@@ -206,7 +206,7 @@ final class SurvivingLogs
         }
         catch (final IOException ex)
         {
-            reasons.add(directory + " cannot be read: " + BackupWords.reasonOf(ex));
+            reasons.add(directory + " cannot be read: " + Mistakes.describe(ex));
         }
         catch (final StorageFault | ConfigException ex)
         {
