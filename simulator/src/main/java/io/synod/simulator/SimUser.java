@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-
-
 /** A client of a hosted state machine, which polls its production core at random intervals. */
 abstract class SimUser extends SimPolled
 {

@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 
 import picocli.CommandLine;
 
+import io.synod.tools.cli.Mistakes;
+import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cluster.GatewayCommand;
 import io.synod.tools.cluster.Hangup;
-import io.synod.tools.cluster.Mistakes;
-import io.synod.tools.cluster.StandardOutput;
 
 /** Runs the commands of a gateway's jar: the gateway's own, and {@code synod node}, which may host the gateway. */
 public final class GatewayMain

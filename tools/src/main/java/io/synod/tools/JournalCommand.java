@@ -3,7 +3,7 @@ package io.synod.tools;
 
 import picocli.CommandLine.Command;
 
-import io.synod.tools.cluster.CommandGroup;
+import io.synod.tools.cli.CommandGroup;
 
 
 /** Reads the journal of a member without changing it. */

@@ -12,7 +12,7 @@ import io.synod.journal.InspectedRecord;
 import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.RecordDescriptor;
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.ToolCommand;
 
 /** Prints the records of a journal. */
 @Command(

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 
 import io.synod.journal.JournalInspection;
 import io.synod.protocol.Ballot;
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.ToolCommand;
 
 /** Prints a summary of a journal, short enough for one screen. */
 @Command(

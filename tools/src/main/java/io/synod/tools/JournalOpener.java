@@ -13,7 +13,7 @@ import picocli.CommandLine.Spec;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.StorageFault;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cluster.Output;
+import io.synod.tools.cli.Output;
 
 /** Opens the journal for all {@code journal} commands, and prints one line if that fails. */
 final class JournalOpener

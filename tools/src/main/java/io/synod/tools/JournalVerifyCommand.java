@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.ToolCommand;
 
 
 /** Checks every checksum of a journal. */

@@ -12,7 +12,7 @@ import io.synod.journal.JournalDamage;
 import io.synod.journal.RecordDescriptor;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
-import io.synod.tools.cluster.JsonLines;
+import io.synod.tools.cli.JsonLines;
 
 /** Prints one JSON object per line. Ballots are strings of the form {@code "round.member"}. */
 final class JsonRecordPrinter implements RecordPrinter

@@ -30,7 +30,7 @@ import io.synod.simulator.SimTotals;
 import io.synod.tools.bank.SnapshotSeeds;
 import io.synod.tools.bank.TransactionSearch;
 import io.synod.tools.bank.TransactionSeeds;
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.nodes.NodeSeeds;
 
 /** Runs simulated clusters in virtual time, each with the faults of its seed, and checks the protocol's invariants. */

@@ -11,29 +11,29 @@ import picocli.CommandLine.TypeConversionException;
 
 import io.synod.node.Options;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cluster.AppendCommand;
-import io.synod.tools.cluster.BackupCommand;
-import io.synod.tools.cluster.CommandGroup;
-import io.synod.tools.cluster.ConsumerGroupCommand;
-import io.synod.tools.cluster.DoctorCommand;
+import io.synod.tools.backup.BackupCommand;
+import io.synod.tools.cli.CommandGroup;
+import io.synod.tools.cli.Mistakes;
+import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
-import io.synod.tools.cluster.LogCommand;
-import io.synod.tools.cluster.MemberCommand;
-import io.synod.tools.cluster.Mistakes;
 import io.synod.tools.cluster.NodeCommand;
-import io.synod.tools.cluster.PartitionCommand;
-import io.synod.tools.cluster.RecoverCommand;
-import io.synod.tools.cluster.RestoreCommand;
-import io.synod.tools.cluster.SnapshotCommand;
-import io.synod.tools.cluster.StandardOutput;
-import io.synod.tools.cluster.StatusCommand;
-import io.synod.tools.cluster.SubscriptionsCommand;
-import io.synod.tools.cluster.TailCommand;
-import io.synod.tools.cluster.TopCommand;
-import io.synod.tools.cluster.TopicCommand;
-import io.synod.tools.cluster.XaCommand;
+import io.synod.tools.data.AppendCommand;
+import io.synod.tools.data.SubscriptionsCommand;
+import io.synod.tools.data.TailCommand;
 import io.synod.tools.demo.DemoCommand;
+import io.synod.tools.logs.LogCommand;
+import io.synod.tools.logs.PartitionCommand;
+import io.synod.tools.members.MemberCommand;
+import io.synod.tools.restore.RecoverCommand;
+import io.synod.tools.restore.RestoreCommand;
+import io.synod.tools.snapshots.SnapshotCommand;
+import io.synod.tools.status.DoctorCommand;
+import io.synod.tools.status.StatusCommand;
+import io.synod.tools.status.TopCommand;
+import io.synod.tools.topics.ConsumerGroupCommand;
+import io.synod.tools.topics.TopicCommand;
+import io.synod.tools.xa.XaCommand;
 
 /** The {@code synod} command. Each tool is a subcommand with a class of its own. */
 @Command(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.member.Release;
 import io.synod.tools.Processes.Run;
-import io.synod.tools.cluster.Exit;
+import io.synod.tools.cli.Exit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

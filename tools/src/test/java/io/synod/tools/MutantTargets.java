@@ -19,7 +19,7 @@ public final class MutantTargets
     public static final long GROUPS = 4;
 
     private static final List<String> TESTS = List.of(
-        "class:io.synod.tools.cluster.SourceLogTest",
+        "class:io.synod.tools.backup.SourceLogTest",
         "class:io.synod.tools.BackupAllLogsTest",
         "method:io.synod.tools.RestoreOneLogTest#foundersFailTheCreationInsteadOfStartingAnEmptyLog()",
         "method:io.synod.tools.RestoreOneLogTest#aCopyOfAnAppendersTargetIsReadableAndRejectsTheAppender()",

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-import io.synod.tools.cluster.Exit;
+import io.synod.tools.cli.Exit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.etcd.command.EtcdBeside;
 import io.synod.options.OptionValues;
-import io.synod.tools.cluster.GatewayOptions;
+import io.synod.tools.cli.GatewayOptions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

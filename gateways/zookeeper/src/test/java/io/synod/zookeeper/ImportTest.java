@@ -33,7 +33,7 @@ import io.synod.diagnosis.StatusWords;
 import io.synod.machines.MachineLog;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
-import io.synod.tools.cluster.Mistakes;
+import io.synod.tools.cli.Mistakes;
 import io.synod.tree.TreeError;
 import io.synod.tree.TreeMachine;
 import io.synod.tree.TreeRequest;

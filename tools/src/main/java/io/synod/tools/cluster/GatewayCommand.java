@@ -19,6 +19,11 @@ import picocli.CommandLine.Option;
 import io.synod.options.OptionValues;
 import io.synod.processes.FreePorts;
 import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.GatewayOptions;
+import io.synod.tools.cli.Mistakes;
+import io.synod.tools.cli.ServiceCommand;
+import io.synod.tools.cli.ToolCommand;
 
 /**
  * The flags that {@code synod etcd} and {@code synod zookeeper} share. They run a {@link Server} with their gateway:

@@ -7,6 +7,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 import io.synod.options.OptionValues;
+import io.synod.tools.cli.GatewayOptions;
 
 /** The flags that all servers have for their gateways, under the names that etcd uses. */
 public final class GatewayFlags

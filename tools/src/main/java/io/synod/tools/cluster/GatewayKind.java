@@ -9,6 +9,7 @@ import io.synod.http.Addresses;
 import io.synod.options.Option;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.GatewayOptions;
 
 /** The protocols that a server can offer. The state machine of a later one includes those of the earlier ones. */
 public enum GatewayKind

@@ -11,6 +11,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.CommandGroup;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.ToolVersion;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;

@@ -21,7 +21,7 @@ public interface MemberGateway extends AutoCloseable
     GatewayKind kind();
 
     /**
-     * Takes the values of {@link GatewayOptions}, before anything is opened.
+     * Takes the values of {@code GatewayOptions}, before anything is opened.
      *
      * @throws ConfigException if they cannot work.
      */

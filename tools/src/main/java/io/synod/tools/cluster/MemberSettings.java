@@ -8,9 +8,10 @@ import java.util.Properties;
 import picocli.CommandLine.Option;
 
 import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.OptionSettings;
 
 /** Which member a command runs or makes, and its other options. */
-final class MemberSettings extends OptionSettings
+public final class MemberSettings extends OptionSettings
 {
     @Option(names = "--id", paramLabel = "ID", description = "This member's id in --members.")
     private String id;
@@ -35,7 +36,7 @@ final class MemberSettings extends OptionSettings
     private String clusterName;
 
     /** Reads all options, including the command-specific ones in {@code others}, whose values may be null. */
-    Properties read(final Map<String, String> others)
+    public Properties read(final Map<String, String> others)
     {
         final Map<String, String> given = new HashMap<>(others);
         given.put("memberId", id);

@@ -11,6 +11,8 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
+import io.synod.tools.cli.Mistakes;
+
 /**
  * Prints all lines of a node's process in one format: time in UTC, level, member, text.
  * <pre>

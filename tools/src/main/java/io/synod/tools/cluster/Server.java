@@ -23,6 +23,9 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.GatewayOptions;
+import io.synod.tools.cli.Mistakes;
 
 /**
  * Runs a member with any gateways, or a gateway without a member, until the process is told to stop or the member

@@ -12,6 +12,7 @@ import io.synod.node.ClientConfig;
 import io.synod.node.NodeSetup;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.GatewayOptions;
 
 /**
  * What a {@link Server} runs.
@@ -22,7 +23,7 @@ import io.synod.protocol.ConfigException;
  * @param kinds    the gateways to start.
  * @param warning  a consequence of the options that the operator may not expect; null if there is none.
  */
-record ServerOptions(
+public record ServerOptions(
     NodeSetup member, ClientConfig client, OptionValues gateways, List<GatewayKind> kinds, String warning)
 {
     private static final String COMMAND_LENGTH = "limits.maxCommandLength";
@@ -38,7 +39,7 @@ record ServerOptions(
      * @param given the options file, with what the command line sets for the member.
      * @param flags applies what the command line sets for the gateways.
      */
-    static ServerOptions ofMember(final Properties given, final UnaryOperator<OptionValues> flags)
+    public static ServerOptions ofMember(final Properties given, final UnaryOperator<OptionValues> flags)
     {
         rejectUnknown(given);
         final Properties member = copyOf(given);

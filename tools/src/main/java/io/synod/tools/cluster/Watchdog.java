@@ -4,6 +4,7 @@ package io.synod.tools.cluster;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.synod.tools.cli.Exit;
 import io.synod.transport.aeron.Daemon;
 
 /**

@@ -21,7 +21,7 @@ import io.synod.serializability.Workload;
 import io.synod.store.KeyRange;
 import io.synod.tools.bank.Accounts;
 import io.synod.tools.bank.ListKeys;
-import io.synod.tools.cluster.Exit;
+import io.synod.tools.cli.Exit;
 import io.synod.transactions.PartitionedStore;
 
 /** Moves money between partitions while members and clients are killed, and then checks the total and the history. */

@@ -17,8 +17,8 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
-import io.synod.tools.cluster.Exit;
-import io.synod.tools.cluster.Latencies;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.data.Latencies;
 import io.synod.transport.client.LinkStatus;
 
 /** Runs the demo: starts the members, appends, kills the leader, and checks the logs. */

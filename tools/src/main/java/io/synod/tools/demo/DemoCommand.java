@@ -7,8 +7,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import io.synod.tools.cluster.Pacer;
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.ToolCommand;
+import io.synod.tools.data.Pacer;
 
 /** Runs a cluster on this machine, kills its leader, and checks that no acknowledged command is lost. */
 @Command(

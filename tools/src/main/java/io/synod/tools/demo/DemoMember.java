@@ -8,7 +8,7 @@ import java.util.List;
 
 import io.synod.node.NodeReport;
 import io.synod.testkit.JavaProcess;
-import io.synod.tools.cluster.Exit;
+import io.synod.tools.cli.Exit;
 import io.synod.transport.aeron.TransportConfig;
 
 /** A member of the demo: a process that can be killed and started again. */

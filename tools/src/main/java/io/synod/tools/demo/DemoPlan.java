@@ -7,8 +7,8 @@ import java.nio.file.Path;
 
 import io.synod.diagnosis.StatusWords;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cluster.LineFeed;
-import io.synod.tools.cluster.Pacer;
+import io.synod.tools.cli.LineFeed;
+import io.synod.tools.data.Pacer;
 
 /** Decides which commands the demo appends, how fast, and when the leader is killed. */
 final class DemoPlan

@@ -9,7 +9,7 @@ import picocli.CommandLine.Help.Ansi;
 
 import io.synod.diagnosis.StatusWords;
 import io.synod.protocol.Ballot;
-import io.synod.tools.cluster.Latencies;
+import io.synod.tools.data.Latencies;
 
 /** Prints the progress of the demo: a line each second, and one for each event. In bold only on a terminal. */
 final class DemoScreen

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-import io.synod.tools.cluster.Latencies;
+import io.synod.tools.data.Latencies;
 
 /**
  * Kills the leader once, measures the time until the cluster recovers, and restarts the killed member. Runs on the same

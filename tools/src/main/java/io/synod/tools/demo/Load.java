@@ -7,8 +7,8 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cluster.Latencies;
-import io.synod.tools.cluster.Pacer;
+import io.synod.tools.data.Latencies;
+import io.synod.tools.data.Pacer;
 
 /** Appends commands at a given rate, and records their outcomes. One thread. */
 final class Load implements AckHandler

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.demo;
 
-import io.synod.tools.cluster.LineFeed;
+import io.synod.tools.cli.LineFeed;
 
 /**
  * Supplies the lines of standard input, and commands from another source until the first line arrives. Not thread-safe.

@@ -25,23 +25,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 final class BackupMutantTest
 {
-    private static final String TOOLS = "tools/cluster/";
     private static final String IMPORTS = "node/ReplicaImports.java";
     private static final String BACKUP = "backup.md";
     private static final String RESTORE = "live-restore.md";
 
     private static final List<Mutant> MUTANTS = List.of(
-        Mutant.of("Offsets are copied after their partitions", BACKUP, TOOLS + "SourceLog.java",
+        Mutant.of("Offsets are copied after their partitions", BACKUP, "tools/backup/SourceLog.java",
             "mayHoldPositions ? POSITIONS : RECORDS", "mayHoldPositions ? RECORDS : POSITIONS")
             .shownBy(MutantTargets.SOURCES),
-        Mutant.of("A copy may lack what a new leader has only accepted", BACKUP, TOOLS + "SourceState.java",
+        Mutant.of("A copy may lack what a new leader has only accepted", BACKUP, "tools/backup/SourceState.java",
             "leader -> leader.acceptedThrough", "leader -> leader.decidedThrough").shownBy(MutantTargets.SOURCES),
-        Mutant.of("A log that cannot be copied is left out silently", BACKUP, TOOLS + "ClusterBackup.java",
+        Mutant.of("A log that cannot be copied is left out silently", BACKUP, "tools/backup/ClusterBackup.java",
             "missing.add(new BackupSet.Missing(log.id(), log.name(), refusal));", "")
             .shownBy(MutantTargets.ALL_LOGS),
-        Mutant.of("A backup without a cut claims to have one", BACKUP, TOOLS + "ClusterBackup.java",
+        Mutant.of("A backup without a cut claims to have one", BACKUP, "tools/backup/ClusterBackup.java",
             "isCutBroken |= !isAtCut && log.dependsOnCut();", "").shownBy(MutantTargets.ALL_LOGS),
-        Mutant.of("An incomplete backup is restored without consent", BACKUP, TOOLS + "RestoreCommand.java",
+        Mutant.of("An incomplete backup is restored without consent", BACKUP, "tools/restore/RestoreCommand.java",
             "!set.isComplete() && !isIncompleteAllowed", "set == null").shownBy(MutantTargets.ALL_LOGS),
         Mutant.of("A founder reads any upload of the right name", RESTORE, IMPORTS,
             "source.is(logs.find(name).get(timeoutS, TimeUnit.SECONDS))",
@@ -49,11 +48,11 @@ final class BackupMutantTest
             .and("upload.logId() == source.uploadId()", "upload != null").shownBy(MutantTargets.FOUNDERS),
         Mutant.of("Founders restore a log that sends messages", RESTORE, IMPORTS,
             "property(\"outbox\").isPresent()", "property(\"none\").isPresent()").shownBy(MutantTargets.FOUNDERS),
-        Mutant.of("An appender writes to the copy of its target", RESTORE, TOOLS + "LogCopy.java",
+        Mutant.of("An appender writes to the copy of its target", RESTORE, "tools/restore/LogCopy.java",
             "TargetCopies.detached(log.options())", "log.options()").shownBy(MutantTargets.TARGET),
-        Mutant.of("A restored topic keeps the consumers of the original", RESTORE, TOOLS + "TopicImport.java",
+        Mutant.of("A restored topic keeps the consumers of the original", RESTORE, "tools/restore/TopicImport.java",
             "Op.delete(KeyRange.prefix(GroupKeys.LIVE)), ", "").shownBy(MutantTargets.GROUPS),
-        Mutant.of("Offsets keep pointing into the original topic", RESTORE, TOOLS + "TopicImport.java",
+        Mutant.of("Offsets keep pointing into the original topic", RESTORE, "tools/restore/TopicImport.java",
             "from < puts.size(); from +=", "from < 0; from +=").shownBy(MutantTargets.GROUPS));
 
     private final MutantRunner runner = new MutantRunner(MutantTargets.class, SynodCommand.class, CommandLine.class,

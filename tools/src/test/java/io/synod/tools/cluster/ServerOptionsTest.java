@@ -16,6 +16,7 @@ import picocli.CommandLine;
 
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.GatewayOptions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

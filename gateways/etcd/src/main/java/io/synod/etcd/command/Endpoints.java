@@ -10,8 +10,8 @@ import io.grpc.netty.NettyChannelBuilder;
 
 import io.synod.etcd.http.ErrorTexts;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cluster.Exit;
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.ToolCommand;
 
 /** Connects commands to the gateway given by {@code --endpoint}, and reports failed calls. */
 final class Endpoints

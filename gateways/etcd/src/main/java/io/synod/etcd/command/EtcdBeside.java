@@ -21,8 +21,8 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.options.OptionValues;
 import io.synod.store.StoreMachine;
+import io.synod.tools.cli.GatewayOptions;
 import io.synod.tools.cluster.GatewayKind;
-import io.synod.tools.cluster.GatewayOptions;
 import io.synod.tools.cluster.MemberGateway;
 import io.synod.tree.TreeMachine;
 

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
 import io.synod.etcd.snapshot.EtcdSnapshot;
 import io.synod.etcd.snapshot.EtcdUsers;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cluster.Exit;
-import io.synod.tools.cluster.Mistakes;
-import io.synod.tools.cluster.ToolCommand;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.Mistakes;
+import io.synod.tools.cli.ToolCommand;
 
 /** Exports the store as an etcd snapshot, through a gateway. */
 @Command(

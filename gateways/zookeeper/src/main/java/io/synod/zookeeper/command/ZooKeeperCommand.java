@@ -6,11 +6,11 @@ import picocli.CommandLine.Option;
 
 import io.synod.options.OptionValues;
 import io.synod.tools.GatewayMain;
+import io.synod.tools.cli.GatewayOptions;
+import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cluster.GatewayCommand;
 import io.synod.tools.cluster.GatewayFlags;
 import io.synod.tools.cluster.GatewayKind;
-import io.synod.tools.cluster.GatewayOptions;
-import io.synod.tools.cluster.TimeOption;
 
 /** The flags of {@code synod zookeeper}. */
 @Command(

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+import io.synod.messaging.ConsistentCut;
+import io.synod.messaging.Messaging;
+import io.synod.node.FutureLog;
+
+/**
+ * The sequences at which a restore ends the logs of a backup.
+ *
+ * @param ends    by the id of the log. Empty if no cut is needed, or none could be taken.
+ * @param failure why no cut could be taken; null otherwise.
+ */
+record BackupCut(Map<Integer, Long> ends, String failure)
+{
+    static final BackupCut UNNEEDED = new BackupCut(Map.of(), null);
+
+    /** Takes a {@link ConsistentCut} of logs that have leaders, if any of them sends messages. */
+    static BackupCut take(final List<SourceLog> logs, final long timeoutNs) throws IOException, InterruptedException
+    {
+        final List<FutureLog> senders =
+            logs.stream().filter(log -> Messaging.hasOutbox(log.options())).map(SourceLog::log).toList();
+        if (senders.isEmpty())
+        {
+            return UNNEEDED;
+        }
+        final AtomicBoolean isOver = new AtomicBoolean();
+        try
+        {
+            return new BackupCut(ConsistentCut.take(senders, ThreadLocalRandom.current().nextLong() | 1,
+                () -> readEnds(logs, isOver::get)).get(timeoutNs, TimeUnit.NANOSECONDS), null);
+        }
+        catch (final TimeoutException ex)
+        {
+            return new BackupCut(Map.of(), "a log does not respond");
+        }
+        catch (final ExecutionException ex)
+        {
+            SourceSurvey.refuseIfFatal(ex);
+            return new BackupCut(Map.of(), SourceSurvey.causeOf(ex).getMessage());
+        }
+        finally
+        {
+            // A log serves one call at a time, so a read that still waits would block the next survey.
+            isOver.set(true);
+        }
+    }
+
+    private static CompletableFuture<Map<Integer, Long>> readEnds(
+        final List<SourceLog> logs, final BooleanSupplier isOver)
+    {
+        final Map<Integer, Long> ends = new ConcurrentHashMap<>();
+        CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
+        for (final SourceLog.Rank rank : SourceLog.Rank.values())
+        {
+            read = read.thenCompose(done -> CompletableFuture.allOf(logs.stream().filter(log -> log.rank() == rank)
+                .map(log -> log.end(isOver).thenAccept(end -> ends.put(log.id(), end.orElseThrow())))
+                .toArray(CompletableFuture<?>[]::new)));
+        }
+        return read.thenApply(done -> ends);
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.synod.backup.BackupWriter;
+
+/**
+ * A directory with the {@code kept} newest backups of a cluster. Their names have its name and the time, as in
+ * {@code synod-2026-01-31T09-30-00Z.synod}. Other files in it are left alone.
+ */
+record BackupFolder(Path directory, String clusterName, int kept)
+{
+    private static final DateTimeFormatter TIME =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
+    private static final String ANY_TIME = "\\d{4}-\\d\\d-\\d\\dT\\d\\d-\\d\\d-\\d\\dZ";
+    private static final String SUFFIX = ".synod";
+    private static final String INCOMPLETE = ".incomplete";
+
+    /** The name for an incomplete backup, so that it is not mistaken for a complete one and does not replace one. */
+    static Path incomplete(final Path file)
+    {
+        return file.resolveSibling(file.getFileName() + INCOMPLETE);
+    }
+
+    /** The prefix of the file names. It is URL-encoded, because a cluster's name may contain a slash. */
+    private String prefix()
+    {
+        return URLEncoder.encode(clusterName, StandardCharsets.UTF_8) + "-";
+    }
+
+    Path fileOf(final Instant time)
+    {
+        return directory.resolve(prefix() + TIME.format(time) + SUFFIX);
+    }
+
+    /** The temporary file always has the same name, so that the next backup overwrites what a killed process left. */
+    BackupWriter create(final Path file) throws IOException
+    {
+        return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);
+    }
+
+    /** The directory of a set until it is complete. */
+    Path partialSet()
+    {
+        return directory.resolve(prefix() + "backup.partial");
+    }
+
+    /**
+     * Deletes each backup of this cluster that has {@code kept} newer ones. For a complete backup, only complete ones
+     * count. The newest stays, even if the clock was set back and it seems the oldest.
+     */
+    void removeOld(final Path newest) throws IOException
+    {
+        final Pattern name = Pattern.compile(
+            Pattern.quote(prefix()) + ANY_TIME + Pattern.quote(SUFFIX) + "(" + Pattern.quote(INCOMPLETE) + ")?");
+        final List<Path> all;
+        try (Stream<Path> files = Files.list(directory))
+        {
+            all = Stream.concat(Stream.of(newest),
+                files.filter(file -> name.matcher(file.getFileName().toString()).matches())
+                    .filter(file -> !file.getFileName().equals(newest.getFileName())).sorted(Comparator.reverseOrder()))
+                .toList();
+        }
+        final List<Path> old = Stream.concat(all.stream().filter(BackupFolder::isComplete).skip(kept),
+            all.stream().skip(kept).filter(file -> !isComplete(file))).toList();
+        for (final Path file : old)
+        {
+            BackupSet.deleteAny(file);
+        }
+    }
+
+    private static boolean isComplete(final Path file)
+    {
+        return !file.toString().endsWith(INCOMPLETE);
+    }
+}

@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.synod.LogOptions;
+import io.synod.backup.BackupSummary;
+import io.synod.backup.Restore;
+import io.synod.catalog.Catalog;
+import io.synod.client.aeron.BackupClient;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.messaging.Messaging;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Party;
+import io.synod.transport.keys.Party.Right;
+
+/**
+ * Takes one backup of a running cluster. The main log is copied like any other log, and a log that cannot be copied
+ * does not prevent copying the others. If logs exchange messages, it first takes a {@link BackupCut}.
+ */
+final class ClusterBackup implements AutoCloseable
+{
+    /** The minimum number of attempts at a cut. Attempts continue until the timeout. */
+    private static final int ATTEMPTS = 3;
+    private static final long PAUSE_MS = 200;
+    private static final String NO_LEADER = "no leader: recently acknowledged commands may be missing";
+
+    /**
+     * What the operator has asked for.
+     *
+     * @param hasNamedLogs false for a backup of only the main log.
+     * @param names        the named logs or topics to copy, without the main log; empty for all logs.
+     * @param from         the member to copy from; null for any.
+     */
+    record Settings(boolean hasNamedLogs, List<String> names, Integer from, long bytesPerSecond, long timeoutNs)
+    {
+    }
+
+    private final Settings settings;
+    private final Party party;
+    private final SynodClient client;
+    private final SourceLog main;
+    private final SourceSurvey survey;
+    private final LogCopier copier;
+    private final Consumer<String> messages;
+    private final BooleanSupplier isStopped;
+
+    private final List<BackupSet.Log> copied = new ArrayList<>();
+    private final Map<Integer, LogCopier.Copy> copies = new HashMap<>();
+    private final List<BackupSet.Missing> missing = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private List<SourceLog> logs = List.of();
+    private BackupCut cut = BackupCut.UNNEEDED;
+    private boolean isCutBroken;
+
+    ClusterBackup(
+        final ClientConfig config,
+        final Settings settings,
+        final Consumer<String> messages,
+        final BooleanSupplier isStopped)
+    {
+        this.settings = settings;
+        this.messages = messages;
+        this.isStopped = isStopped;
+        party = KeyFile.partyOf(config.transport().keys());
+        if (settings.names.isEmpty())
+        {
+            // The catalog lists only the logs that the grants cover, so the others would be left out unnoticed.
+            final Party needed = settings.hasNamedLogs && party.hasGrantForm() ? party.onAllLogs() : party;
+            needed.require(Right.ADMINISTER);
+            needed.require(Right.READ);
+        }
+        survey = new SourceSurvey(settings.timeoutNs, settings.hasNamedLogs, isStopped);
+        copier = new LogCopier(settings.from, messages, isStopped);
+        client = SynodClient.connect(config);
+        main = new SourceLog(0, BackupSet.MAIN, LogOptions.defaults(), client, config.members()::members,
+            () -> connect(config));
+    }
+
+    /** A copy of the main log is a whole backup only if there are no other logs to copy. */
+    private BackupClient connect(final ClientConfig config)
+    {
+        final BackupClient connection = new BackupClient(ClientConnection.open(config.transport(), config.members(),
+            config.clientIdentity(), config.responseHost()), settings.bytesPerSecond);
+        return settings.hasNamedLogs ? connection.provisional() : connection;
+    }
+
+    /**
+     * Copies the logs, and returns their manifest.
+     *
+     * @throws IOException if the output cannot be written, or not a single log could be copied.
+     */
+    BackupSet copyTo(final SetOutput output) throws IOException, InterruptedException
+    {
+        final long writtenMs = System.currentTimeMillis();
+        logs = withMain(List.of());
+        if (settings.hasNamedLogs)
+        {
+            prepare();
+        }
+        for (int i = 0; i < logs.size(); i++)
+        {
+            // Refresh the log's end, so that the copy covers the cut and any positions in logs already copied.
+            copy(logs.get(i), survey.refresh(logs.get(i), logs.subList(i + 1, logs.size())), output);
+        }
+        if (copied.isEmpty())
+        {
+            final String cause = missing.isEmpty() ? "its logs were dropped" : logs.equals(List.of(main)) ?
+                missing.get(missing.size() - 1).reason() : "no log can be copied; " + missing.get(0);
+            throw new IOException(cause + "; run 'synod doctor' to find the cause");
+        }
+        noteOtherSources();
+        copied.sort(Comparator.comparingInt(BackupSet.Log::id));
+        final boolean needsCut = copied.stream().anyMatch(log -> Messaging.hasOutbox(log.options()));
+        final BackupSet set = new BackupSet(writtenMs, copied,
+            needsCut && isCutBroken ? BackupSet.Cut.NONE : BackupSet.Cut.CONSISTENT, missing, warnings);
+        // A complete backup keeps the format that release 0.1.0 reads, which has no place for warnings.
+        return set.isComplete() ? new BackupSet(writtenMs, copied) : set;
+    }
+
+    private List<SourceLog> withMain(final List<SourceLog> named)
+    {
+        return Stream.concat(settings.names.isEmpty() ? Stream.of(main) : Stream.empty(), named.stream())
+            .sorted(Comparator.comparing(SourceLog::rank)).toList();
+    }
+
+    /** Finds the logs, and the point to which they will be restored. */
+    private void prepare() throws IOException, InterruptedException
+    {
+        final SourceCatalog catalog = new SourceCatalog(client, party, settings.timeoutNs, settings.bytesPerSecond);
+        try
+        {
+            logs = withMain(catalog.select(settings.names));
+            final BooleanSupplier timeout = survey.timeout();
+            for (int attempt = 1; !tryCut(catalog) && (attempt < ATTEMPTS || !timeout.getAsBoolean()); attempt++)
+            {
+                // Another backup may be taking its cut.
+                Thread.sleep(PAUSE_MS);
+            }
+        }
+        catch (final ExecutionException ex)
+        {
+            SourceSurvey.refuseIfFatal(ex);
+            missing.add(new BackupSet.Missing(Catalog.ID, BackupSet.CATALOG, ex.getCause().getMessage()));
+            return;
+        }
+        if (cut.failure() != null)
+        {
+            warn("no consistent cut could be taken: " + cut.failure());
+        }
+        if (catalog.isLocal())
+        {
+            warn("the catalog has no leader, so the logs are those that one member knows: recently created logs may " +
+                "be missing, and recently dropped logs may be included");
+            checkCount();
+        }
+    }
+
+    private boolean tryCut(final SourceCatalog catalog) throws IOException, InterruptedException, ExecutionException
+    {
+        // This also connects to each log, so that the pause is short.
+        survey.ask(logs);
+        cut = BackupCut.take(logs.stream().filter(log -> survey.stateOf(log).hasLeader()).toList(), settings.timeoutNs);
+        if (!cut.ends().isEmpty())
+        {
+            // A log that was created before the cut may have received messages, so it must be part of the cut.
+            final List<SourceLog> now = withMain(catalog.select(settings.names));
+            final Set<SourceLog> known = Set.copyOf(logs);
+            if (now.stream().anyMatch(log -> SourceLog.exchangesMessages(log.options()) && !known.contains(log)))
+            {
+                logs = now;
+                cut = new BackupCut(Map.of(), "new logs keep being created");
+            }
+        }
+        return cut.failure() == null;
+    }
+
+    /** A member that has lost its disk has an empty catalog until a leader refills it. */
+    private void checkCount()
+    {
+        final int known = !settings.names.isEmpty() ? 0 : survey.stateOf(main).statuses().values().stream()
+            .mapToInt(status -> status.namedLogs == null ? 0 : status.namedLogs.logs()).max().orElse(0);
+        if (known > logs.size() - 1)
+        {
+            missing.add(new BackupSet.Missing(Catalog.ID, BackupSet.CATALOG,
+                "a member knows " + known + " named logs, but only " + (logs.size() - 1) + " were listed"));
+        }
+    }
+
+    private void copy(final SourceLog log, final SourceState state, final SetOutput output)
+        throws IOException, InterruptedException
+    {
+        final Long end = cut.ends().get(log.id());
+        final LogCopier.Copy copy = copier.copy(log, state, end == null ? 0 : end, output);
+        survey.refuseIfStopped();
+        if (copy.summary() == null)
+        {
+            onNotCopied(log, copy.refusal());
+            return;
+        }
+        if (end == null && !state.hasLeader())
+        {
+            warn((settings.hasNamedLogs ? log + " has " : "there is ") + NO_LEADER);
+        }
+        final boolean isTruncated = end != null && end != 0 && end < copy.summary().lowestThrough();
+        if (isTruncated && log.dependsOnCut())
+        {
+            warn(log + " was truncated beyond the cut before its turn came: use a higher --rate, or retain more of it");
+        }
+        final boolean isAtCut = end != null && !isTruncated;
+        isCutBroken |= !isAtCut && log.dependsOnCut();
+        copies.put(log.id(), copy);
+        copied.add(new BackupSet.Log(
+            log.id(), isAtCut ? end : Restore.ALL, copy.summary().digest(), log.name(), log.options()));
+    }
+
+    /** A dropped log is no loss, unless other logs may have messages from it, or for it. */
+    private void onNotCopied(final SourceLog log, final String refusal) throws IOException, InterruptedException
+    {
+        if (log.id() != 0 && !SourceLog.exchangesMessages(log.options()) && survey.refresh(log, List.of()).isDropped())
+        {
+            warn(log + " was dropped during the backup, and is left out");
+        }
+        else
+        {
+            missing.add(new BackupSet.Missing(log.id(), log.name(), refusal));
+        }
+    }
+
+    private void noteOtherSources()
+    {
+        final List<String> others = settings.from == null ? List.of() :
+            copied.stream().filter(log -> copies.get(log.id()).from() != settings.from).map(BackupSet.Log::name)
+                .toList();
+        if (!others.isEmpty())
+        {
+            messages.accept("copied from other members, because member " + settings.from + " has no usable replica: " +
+                BackupWords.some(others));
+        }
+    }
+
+    private void warn(final String warning)
+    {
+        warnings.add(warning);
+        messages.accept(warning);
+    }
+
+    /** Describes the copy of the main log. */
+    BackupSummary mainSummary()
+    {
+        return copies.get(0).summary();
+    }
+
+    /** The bytes of all copies. */
+    long length()
+    {
+        return copies.values().stream().mapToLong(copy -> copy.summary().length()).sum();
+    }
+
+    /** Records a complete backup in the metrics of the member that has supplied the main log, if it includes that. */
+    void confirm()
+    {
+        if (!settings.hasNamedLogs || !copies.containsKey(0))
+        {
+            return;
+        }
+        final int member = copies.get(0).from();
+        try (BackupClient connection = main.copiers().get())
+        {
+            if (!connection.confirm(member, isStopped))
+            {
+                messages.accept("warning: member " + member + " does not respond, so the metrics lack this backup");
+            }
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        client.close();
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import io.synod.backup.BackupSummary;
+import io.synod.backup.BackupWriter;
+import io.synod.client.aeron.BackupClient;
+import io.synod.client.aeron.LogRoute;
+import io.synod.protocol.MemberSet;
+
+/** Copies a log from the first of its replicas that can supply it. */
+final class LogCopier
+{
+    /** A member may be asked again, because its log was truncated just when it began, or it was busy. */
+    private static final int ROUNDS = 2;
+
+    private final Integer preferred;
+    private final Consumer<String> messages;
+    private final BooleanSupplier isStopped;
+
+    /**
+     * The outcome for one log.
+     *
+     * @param summary null if no member has supplied the log.
+     * @param from    the member that has supplied it.
+     * @param refusal why the last member could not.
+     */
+    record Copy(BackupSummary summary, int from, String refusal)
+    {
+        static Copy refused(final String refusal)
+        {
+            return new Copy(null, MemberSet.NOBODY, refusal);
+        }
+    }
+
+    /** {@code preferred} is the only member to ask for the main log, and the first for others; it may be null. */
+    LogCopier(final Integer preferred, final Consumer<String> messages, final BooleanSupplier isStopped)
+    {
+        this.preferred = preferred;
+        this.messages = messages;
+        this.isStopped = isStopped;
+    }
+
+    /**
+     * Copies a log, at least up to {@code leastSequence} and up to the end that {@code state} reports.
+     *
+     * @throws IOException if the output cannot be written.
+     */
+    Copy copy(final SourceLog log, final SourceState state, final long leastSequence, final SetOutput output)
+        throws IOException
+    {
+        final List<Integer> order = state.candidates().stream()
+            .filter(id -> log.id() != 0 || preferred == null || preferred.equals(id))
+            .sorted(Comparator.comparing(id -> !id.equals(preferred))).toList();
+        if (order.isEmpty())
+        {
+            return Copy.refused(state.failure() != null ? String.valueOf(state.failure().getMessage()) :
+                state.statuses().isEmpty() ? "no replica responds" : "member " + preferred + " does not respond");
+        }
+        String refusal = "the backup was interrupted";
+        try (BackupClient client = log.copiers().get(); BackupWriter writer = output.open(log.id()))
+        {
+            for (int i = 0; i < ROUNDS * order.size() && !isStopped.getAsBoolean(); i++)
+            {
+                final int from = order.get(i % order.size());
+                final String problem = client.copy(from, state.leastSlot(), writer, isStopped);
+                if (problem == null && writer.summary().lastSequence() >= Math.max(leastSequence, state.end()))
+                {
+                    return new Copy(writer.finish(), from, null);
+                }
+                refusal = "member " + from + " " + (problem == null ? "lacks the newest commands" : problem);
+                messages.accept(log.id() == 0 ? refusal : log + ": " + refusal);
+            }
+        }
+        catch (final LogRoute.Failure ex)
+        {
+            SourceSurvey.refuseIfFatal(ex);
+            refusal = ex.getMessage();
+        }
+        return Copy.refused(refusal);
+    }
+}

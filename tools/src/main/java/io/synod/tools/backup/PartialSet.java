@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+import io.synod.backup.BackupWriter;
+import io.synod.journal.DiskStorage;
+
+/** The directory of a {@link BackupSet} while it is written. It gets its name only when it is complete and synced. */
+public final class PartialSet implements SetOutput, AutoCloseable
+{
+    private final Path target;
+    private final Path directory;
+    private final boolean isReplacing;
+
+    /** Deletes what a killed backup has left. The caller must keep concurrent backups from using this directory. */
+    public PartialSet(final Path target, final Path directory, final boolean isReplacing) throws IOException
+    {
+        this.target = target;
+        this.directory = directory;
+        this.isReplacing = isReplacing;
+        if (Files.exists(directory))
+        {
+            BackupSet.delete(directory);
+        }
+        DiskStorage.makeDirectory(directory);
+    }
+
+    public Path directory()
+    {
+        return directory;
+    }
+
+    @Override
+    public BackupWriter open(final int id) throws IOException
+    {
+        return BackupWriter.create(BackupSet.fileOf(directory, id), false);
+    }
+
+    public void finish(final BackupSet set) throws IOException
+    {
+        finish(set, target, isReplacing);
+    }
+
+    /** Gives the set another name than was planned, in the same directory. */
+    void finish(final BackupSet set, final Path name, final boolean mayReplace) throws IOException
+    {
+        set.write(directory);
+        final Path former = name.resolveSibling(name.getFileName() + ".old-" + set.writtenMs());
+        final boolean hasFormer = mayReplace && Files.exists(name);
+        if (hasFormer)
+        {
+            // A directory cannot be replaced in one step. After a crash in between, both are there under other names.
+            Files.move(name, former);
+        }
+        Files.move(directory, name);
+        try (FileChannel parent = FileChannel.open(name.toAbsolutePath().getParent(), StandardOpenOption.READ))
+        {
+            parent.force(true);
+        }
+        if (hasFormer)
+        {
+            BackupSet.deleteAny(former);
+        }
+    }
+
+    @Override
+    public void close() throws IOException
+    {
+        if (Files.exists(directory))
+        {
+            BackupSet.delete(directory);
+        }
+    }
+}

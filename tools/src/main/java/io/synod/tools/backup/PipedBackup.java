@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.backup.BackupOutput;
+import io.synod.tools.cli.TimeOption;
+import io.synod.transport.aeron.Daemon;
+
+/**
+ * A backup written to a pipe, whose reader may be slow. A separate thread writes, because the member would drop a
+ * client that blocks for too long. The last piece is sent only after everything before it has been written, so that a
+ * partial backup is never mistaken for a complete one.
+ */
+final class PipedBackup implements BackupOutput
+{
+    /** Syncs the stream to disk, if it is a file. */
+    interface Sync
+    {
+        void run() throws IOException;
+    }
+
+    private static final int ROOM = 1 << 20;
+
+    private final OutputStream stream;
+    private final Sync sync;
+    private final long patienceNs;
+    /** A daemon, because a reader that stops reading blocks it for ever. */
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(new Daemon("synod-backup-output"));
+    private final AtomicLong waiting = new AtomicLong();
+    private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
+
+    /** The latest piece, which is held back because it may contain the end of the backup. */
+    private byte[] held = {};
+    private boolean isBegun;
+    private long waitingSeen;
+    private long changedNs = System.nanoTime();
+
+    /**
+     * Gives up if nothing is read for {@code patienceNs}, because the member cannot truncate its log during a backup.
+     */
+    PipedBackup(final OutputStream stream, final Sync sync, final long patienceNs)
+    {
+        this.stream = stream;
+        this.sync = sync;
+        this.patienceNs = patienceNs;
+    }
+
+    @Override
+    public boolean pollRoom() throws IOException
+    {
+        if (written.isCompletedExceptionally())
+        {
+            await();
+        }
+        final long left = waiting.get();
+        final long nowNs = System.nanoTime();
+        if (left < ROOM || left != waitingSeen)
+        {
+            waitingSeen = left;
+            changedNs = nowNs;
+        }
+        else if (nowNs - changedNs >= patienceNs)
+        {
+            throw notRead();
+        }
+        return left < ROOM;
+    }
+
+    private IOException notRead()
+    {
+        return new IOException("the reader has read nothing for " + TimeOption.text(patienceNs));
+    }
+
+    @Override
+    public void write(final DirectBuffer buffer, final int index, final int length)
+    {
+        isBegun = true;
+        final byte[] next = new byte[length];
+        buffer.getBytes(index, next);
+        leave(held);
+        held = next;
+    }
+
+    private void leave(final byte[] piece)
+    {
+        waiting.addAndGet(piece.length);
+        then(() ->
+        {
+            stream.write(piece);
+            waiting.addAndGet(-piece.length);
+        });
+    }
+
+    /** Queues a step. It is skipped if an earlier step has failed. */
+    private void then(final Sync step)
+    {
+        written = written.thenRunAsync(() ->
+        {
+            try
+            {
+                step.run();
+            }
+            catch (final IOException ex)
+            {
+                throw new UncheckedIOException(ex);
+            }
+        }, thread);
+    }
+
+    @Override
+    public void startAgain() throws IOException
+    {
+        if (isBegun)
+        {
+            throw new IOException("it has received part of this backup, which is unusable. Take a new backup");
+        }
+    }
+
+    @Override
+    public void finish() throws IOException
+    {
+        then(sync);
+        await();
+        leave(held);
+        then(sync);
+        await();
+    }
+
+    private void await() throws IOException
+    {
+        try
+        {
+            written.get(patienceNs, TimeUnit.NANOSECONDS);
+        }
+        catch (final ExecutionException ex)
+        {
+            final Throwable cause = ex.getCause();
+            throw new IOException(
+                cause instanceof UncheckedIOException ? cause.getCause().getMessage() : cause.toString(), ex);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw notRead();
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("this thread was interrupted");
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        thread.shutdownNow();
+    }
+}

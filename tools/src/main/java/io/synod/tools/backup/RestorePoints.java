@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+import io.synod.LogInfo;
+import io.synod.backup.Restore;
+import io.synod.protocol.ConfigException;
+import io.synod.topics.format.TopicLogs;
+
+/** Applies {@code restore --through} to the logs of a backup, and describes what it allows. */
+public final class RestorePoints
+{
+    private final StoredBackup backup;
+
+    /** One value of the option. The name is {@link BackupSet#MAIN} for a bare number. */
+    public record Point(String name, long sequence)
+    {
+    }
+
+    /** Reads {@code SEQUENCE} or {@code NAME=SEQUENCE}. */
+    public static final class Converter implements ITypeConverter<Point>
+    {
+        @Override
+        public Point convert(final String text)
+        {
+            final int equals = text.indexOf('=');
+            try
+            {
+                return new Point(equals < 0 ? BackupSet.MAIN : text.substring(0, equals),
+                    Long.parseLong(text.substring(equals + 1)));
+            }
+            catch (final NumberFormatException ex)
+            {
+                throw new TypeConversionException("'" + text + "' is neither SEQUENCE nor NAME=SEQUENCE");
+            }
+        }
+    }
+
+    public RestorePoints(final StoredBackup backup)
+    {
+        this.backup = backup;
+    }
+
+    /** The last command that a restore can keep. The file may have more, which came after the cut. */
+    private long last(final BackupSet.Log log) throws IOException
+    {
+        return Math.min(log.through(), backup.verify(log).lastSequence());
+    }
+
+    /** Whether the log must end at the cut. If the backup has no cut, an earlier end breaks no guarantee. */
+    private boolean isFixed(final BackupSet.Log log)
+    {
+        return SourceLog.exchangesMessages(log.options()) && backup.set().cut() != BackupSet.Cut.NONE;
+    }
+
+    /** The values of the option that a log allows. */
+    public String describe(final BackupSet.Log log) throws IOException
+    {
+        final long last = last(log);
+        if (last == 0)
+        {
+            return "no commands";
+        }
+        return isFixed(log) ? "ends at " + last + ", and not earlier, because it exchanges messages with other logs" :
+            "ends at " + last + "; --through can be from " + backup.verify(log).lowestThrough() + " to " + last;
+    }
+
+    /**
+     * Returns the logs that end earlier than in the backup, with their new ends.
+     *
+     * @throws ConfigException if a point is impossible, or would break the consistent cut.
+     */
+    public List<BackupSet.Log> shorten(final List<Point> points) throws IOException
+    {
+        final List<BackupSet.Log> shortened = new ArrayList<>();
+        final Set<String> seen = new HashSet<>();
+        for (final Point point : points)
+        {
+            final BackupSet.Log log = find(point.name);
+            if (!seen.add(point.name))
+            {
+                throw new ConfigException("--through is given twice for " + BackupSet.titleOf(point.name));
+            }
+            if (point.sequence != last(log) && point.sequence != Restore.ALL)
+            {
+                check(log, point.sequence);
+                shortened.add(new BackupSet.Log(log.id(), point.sequence, log.digest(), log.name(), log.options()));
+            }
+        }
+        return shortened;
+    }
+
+    private BackupSet.Log find(final String name)
+    {
+        final List<BackupSet.Log> logs = backup.set().logs();
+        final List<String> parts =
+            logs.stream().map(BackupSet.Log::name).filter(other -> other.startsWith(name + "/")).toList();
+        return logs.stream().filter(log -> log.name().equals(name)).findFirst().orElseThrow(() -> new ConfigException(
+            "--through: the backup lacks " + BackupSet.titleOf(name) + (parts.isEmpty() ?
+                ": 'synod restore --check' lists its logs" : ": name one of " + BackupWords.some(parts))));
+    }
+
+    private void check(final BackupSet.Log log, final long sequence) throws IOException
+    {
+        final String option = "through=" + (log.id() == 0 ? "" : log.name() + "=") + sequence;
+        if (isFixed(log))
+        {
+            throw new ConfigException(option + " would break the consistent cut: " + BackupSet.titleOf(log.name()) +
+                " exchanges messages with other logs, so transactions and atomic appends would be partly undone. " +
+                "Restore an older backup instead");
+        }
+        final long lowest = backup.verify(log).lowestThrough();
+        if (sequence < lowest || sequence > last(log))
+        {
+            throw new ConfigException(option + " must be from " + lowest + " to " + last(log) +
+                ": this backup can be restored only up to a command in that range");
+        }
+    }
+
+    /** What an earlier end of a log means for the other logs. */
+    public static String consequenceOf(final BackupSet.Log log)
+    {
+        final String head = BackupSet.titleOf(log.name()) + " ends at " + log.through() + ", before the other logs. ";
+        final Optional<TopicLogs> topic =
+            TopicLogs.owning(new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE));
+        if (topic.isEmpty())
+        {
+            return head + "They keep what was derived from its later commands, and positions beyond its end are " +
+                "invalid.";
+        }
+        return head + (topic.get().groups().equals(log.name()) ?
+            "The groups go back to their earlier offsets, and receive records again." :
+            "A group whose offset is beyond that stops with INVALID_POSITION: continue with 'synod group reset " +
+                topic.get().topic() + " GROUP --to-unread'.");
+    }
+}

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+
+import io.synod.backup.BackupWriter;
+
+/** Takes the copies of the logs of a backup, one after the other. */
+@FunctionalInterface
+interface SetOutput
+{
+    /** Begins the copy of a log, which the caller must close. It belongs to the backup only if it is finished. */
+    BackupWriter open(int id) throws IOException;
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.synod.LogInfo;
+import io.synod.catalog.CatalogEntry;
+import io.synod.node.CatalogListing;
+import io.synod.node.NamedLog;
+import io.synod.node.SynodClient;
+import io.synod.transport.keys.Party;
+import io.synod.transport.keys.Party.Right;
+
+/** Finds the named logs of a backup, from a member's own replica of the catalog if the catalog has no leader. */
+final class SourceCatalog
+{
+    private final CatalogListing listing;
+    private final Party party;
+    private final long timeoutNs;
+    private final long bytesPerSecond;
+    private final Map<Integer, SourceLog> opened = new HashMap<>();
+    private boolean isLocal;
+
+    SourceCatalog(final SynodClient client, final Party party, final long timeoutNs, final long bytesPerSecond)
+    {
+        listing = new CatalogListing(client);
+        this.party = party;
+        this.timeoutNs = timeoutNs;
+        this.bytesPerSecond = bytesPerSecond;
+    }
+
+    /** Whether a list may have been out of date. */
+    boolean isLocal()
+    {
+        return isLocal;
+    }
+
+    /**
+     * Returns the logs with these names, and those under them, such as a topic's. No names mean all logs.
+     *
+     * @throws ExecutionException if no member lists the logs.
+     */
+    List<SourceLog> select(final List<String> names) throws IOException, InterruptedException, ExecutionException
+    {
+        final Map<String, SourceLog> selected = new TreeMap<>();
+        for (final String name : names.isEmpty() ? List.of("") : names)
+        {
+            final List<CatalogEntry> found = list(name).stream()
+                .filter(log -> name.isEmpty() || log.name().equals(name) || log.name().startsWith(name + "/"))
+                .filter(log -> log.info().state() != LogInfo.State.CREATING).toList();
+            if (found.isEmpty() && !name.isEmpty())
+            {
+                throw new IOException("there is no log or topic '" + name + "': 'synod log list' shows the names");
+            }
+            found.forEach(log -> selected.put(log.name(), opened.computeIfAbsent(log.id(), id -> open(log))));
+        }
+        return List.copyOf(selected.values());
+    }
+
+    private List<CatalogEntry> list(final String prefix) throws InterruptedException, ExecutionException
+    {
+        try
+        {
+            return (isLocal ? listing.listLocal(prefix) : listing.list(prefix)).get(timeoutNs, TimeUnit.NANOSECONDS);
+        }
+        catch (final TimeoutException ex)
+        {
+            if (isLocal)
+            {
+                throw new ExecutionException(new IOException("no replica of the catalog responds", ex));
+            }
+            isLocal = true;
+            return list(prefix);
+        }
+    }
+
+    private SourceLog open(final CatalogEntry entry)
+    {
+        party.on(entry.name()).require(Right.ADMINISTER);
+        party.on(entry.name()).require(Right.READ);
+        final NamedLog log = listing.open(entry);
+        return new SourceLog(entry.id(), entry.name(), entry.options(), log, log.route()::replicas,
+            () -> log.newBackupClient(bytesPerSecond));
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import io.synod.LogOptions;
+import io.synod.client.AdminRequests;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.BackupClient;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.Messaging;
+import io.synod.node.FutureLog;
+import io.synod.node.LogConnector;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.StartFound;
+
+/**
+ * A log of a running cluster that is to be backed up.
+ *
+ * @param replicas returns the members that should have it, as in {@link MemberSet}.
+ * @param copiers  opens a connection for copies, which the caller must close.
+ */
+record SourceLog(
+    int id, String name, LogOptions options, FutureLog log, LongSupplier replicas, Supplier<BackupClient> copiers)
+{
+    private static final long RETRY_NS = 100_000_000L;
+
+    /**
+     * The order in which the ends of logs are fixed, so that no position is ahead of the log that it points into, and
+     * the main log never refers to a transaction that commits later.
+     */
+    enum Rank
+    {
+        MAIN, POSITIONS, RECORDS;
+
+        /** The state machine of an atomic appender's target only tracks duplicates. */
+        static Rank of(final int id, final LogOptions options)
+        {
+            final boolean mayHoldPositions = options.machine().isPresent() && !AtomicAppender.isTarget(options);
+            return id == 0 ? MAIN : mayHoldPositions ? POSITIONS : RECORDS;
+        }
+    }
+
+    /** Whether a log sends or receives messages, so that it may end only at a consistent cut. */
+    static boolean exchangesMessages(final LogOptions options)
+    {
+        return Messaging.hasOutbox(options) || AtomicAppender.isTarget(options);
+    }
+
+    Rank rank()
+    {
+        return Rank.of(id, options);
+    }
+
+    /** Whether a copy that ends elsewhere breaks a cut. A log without a state machine may end later. */
+    boolean dependsOnCut()
+    {
+        return id == 0 || options.machine().isPresent();
+    }
+
+    /** Reads the last sequence, linearizably. Completes with nothing if the wait is over before a leader responds. */
+    CompletableFuture<OptionalLong> end(final BooleanSupplier isOver)
+    {
+        final AtomicLong next = new AtomicLong();
+        return call(new AdminCall(
+            requests -> requests.ask(AdminRequests.LEADER, RETRY_NS,
+                (member, nonce) -> member.sendAskStart(nonce, StartFound.END_OF_LOG, ""), StartFound.class,
+                (memberId, found) -> found.sequence() != 0 && next.compareAndSet(0, found.sequence())),
+            polled -> next.get() != 0 || isOver.getAsBoolean()))
+            .thenApply(done -> next.get() == 0 ? OptionalLong.empty() : OptionalLong.of(next.get() - 1));
+    }
+
+    /** Collects the newest status of each replica, until the condition holds for them. */
+    CompletableFuture<Map<Integer, MemberStatus>> statuses(final Predicate<Map<Integer, MemberStatus>> isOver)
+    {
+        final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();
+        return call(new AdminCall(
+            requests -> requests.ask(AdminRequests.ALL, RETRY_NS, RequestOutbox::sendAskStatus, MemberStatus.class,
+                (memberId, status) ->
+                {
+                    statuses.put(memberId, status);
+                    return false;
+                }),
+            polled -> isOver.test(statuses))).thenApply(done -> new TreeMap<>(statuses));
+    }
+
+    private CompletableFuture<Void> call(final AdminCall call)
+    {
+        return CompletableFuture.completedFuture(call).thenCompose(made -> LogConnector.call(log, made));
+    }
+
+    @Override
+    public String toString()
+    {
+        return BackupSet.titleOf(name);
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+
+/**
+ * What the replicas of a {@link SourceLog} have reported.
+ *
+ * @param statuses  of the replicas that have responded, by member.
+ * @param hasLeader if not, a copy may lack acknowledged commands.
+ * @param end       a sequence that the copy must reach; 0 if only the statuses tell how far the log goes.
+ * @param failure   why the log cannot be asked at all; null otherwise.
+ */
+record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long end, Throwable failure)
+{
+    /** A follower that lags by more slots would keep the backup waiting. */
+    private static final long MAX_LAG = 4096;
+
+    static SourceState failed(final Throwable failure)
+    {
+        return new SourceState(Map.of(), false, 0, failure);
+    }
+
+    static Optional<MemberStatus> leaderIn(final Map<Integer, MemberStatus> statuses)
+    {
+        return statuses.values().stream().filter(SourceState::leads)
+            .max(Comparator.comparingLong(status -> status.leaderBallot));
+    }
+
+    private static boolean leads(final MemberStatus status)
+    {
+        return status.role() == MemberStatus.Role.LEADER;
+    }
+
+    static long membersOf(final Map<Integer, MemberStatus> statuses)
+    {
+        return statuses.keySet().stream().mapToLong(MemberSet::of).reduce(MemberSet.EMPTY, (some, more) -> some | more);
+    }
+
+    /** A new leader has accepted what an earlier one has acknowledged, but may not know yet that it is decided. */
+    long leastSlot()
+    {
+        return Math.max(leaderIn(statuses).map(leader -> leader.acceptedThrough).orElse(0L),
+            statuses.values().stream().mapToLong(status -> status.decidedThrough).max().orElse(0));
+    }
+
+    /** The members to copy from: followers, then the leader, then followers that lag. */
+    List<Integer> candidates()
+    {
+        // Without a leader, no follower catches up.
+        final long recent = leastSlot() - (hasLeader ? MAX_LAG : 0);
+        return statuses.keySet().stream().sorted(Comparator.comparingInt(
+            id -> leads(statuses.get(id)) ? 1 : statuses.get(id).decidedThrough >= recent ? 0 : 2)).toList();
+    }
+
+    boolean isDropped()
+    {
+        return SynodException.failureOf(failure).filter(cause -> cause.reason() == Reason.NO_SUCH_LOG).isPresent();
+    }
+
+    /** Whether the leader or a replica has stopped responding. */
+    boolean isWorseThan(final SourceState before)
+    {
+        return failure == null &&
+            ((before.hasLeader && !hasLeader) || !statuses.keySet().containsAll(before.statuses.keySet()));
+    }
+}

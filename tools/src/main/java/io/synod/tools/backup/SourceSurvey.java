@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+
+/**
+ * Asks the replicas of the logs of a backup for their state. It asks many logs at once, and waits only for what has
+ * responded before, so that a lost member or majority costs one timeout and not one for each log. For one thread.
+ */
+final class SourceSurvey
+{
+    private static final int MAX_IN_FLIGHT = 256;
+
+    /** How long to wait for the other replicas once a copy is possible. */
+    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final long timeoutNs;
+    private final boolean readsEnds;
+    private final BooleanSupplier isStopped;
+    private final Map<Integer, SourceState> states = new ConcurrentHashMap<>();
+
+    /** {@code readsEnds} has each leader confirm the end of its log, which members before release 0.1.0 cannot do. */
+    SourceSurvey(final long timeoutNs, final boolean readsEnds, final BooleanSupplier isStopped)
+    {
+        this.timeoutNs = timeoutNs;
+        this.readsEnds = readsEnds;
+        this.isStopped = isStopped;
+    }
+
+    /** Throws the failures that no other log or member would avoid: a missing right, or a replaced cluster. */
+    static void refuseIfFatal(final Throwable failure) throws IOException
+    {
+        final Throwable cause = causeOf(failure);
+        if (cause instanceof ConfigException mistake)
+        {
+            throw mistake;
+        }
+        final Reason reason = SynodException.failureOf(cause).map(SynodFailure::reason).orElse(null);
+        if (reason == Reason.NOT_PERMITTED || reason == Reason.CLUSTER_REPLACED)
+        {
+            throw new IOException(cause.getMessage(), cause);
+        }
+    }
+
+    static Throwable causeOf(final Throwable failure)
+    {
+        final boolean isWrapper = failure instanceof CompletionException || failure instanceof ExecutionException;
+        return isWrapper ? causeOf(failure.getCause()) : failure;
+    }
+
+    void refuseIfStopped() throws IOException
+    {
+        if (isStopped.getAsBoolean())
+        {
+            throw new IOException("the backup was interrupted");
+        }
+    }
+
+    /** The last state of a log that has been asked. */
+    SourceState stateOf(final SourceLog log)
+    {
+        return states.get(log.id());
+    }
+
+    /** Asks one log now. If that shows a new fault, also asks the logs that are still to come. */
+    SourceState refresh(final SourceLog log, final List<SourceLog> later) throws IOException, InterruptedException
+    {
+        final SourceState before = stateOf(log);
+        ask(List.of(log));
+        if (before != null && stateOf(log).isWorseThan(before))
+        {
+            ask(later);
+        }
+        return stateOf(log);
+    }
+
+    void ask(final List<SourceLog> logs) throws IOException, InterruptedException
+    {
+        final Semaphore places = new Semaphore(MAX_IN_FLIGHT);
+        for (final SourceLog log : logs)
+        {
+            places.acquire();
+            final CompletableFuture<?> unused = probe(log, stateOf(log)).whenComplete((state, failure) ->
+            {
+                states.put(log.id(), failure == null ? state : SourceState.failed(causeOf(failure)));
+                places.release();
+            });
+        }
+        places.acquire(MAX_IN_FLIGHT);
+        refuseIfStopped();
+        for (final SourceLog log : logs)
+        {
+            refuseIfFatal(stateOf(log).failure());
+        }
+    }
+
+    /** Reads the end before the statuses, so that their slots cover it. */
+    private CompletableFuture<SourceState> probe(final SourceLog log, final SourceState before)
+    {
+        if (before != null && before.statuses().isEmpty())
+        {
+            return CompletableFuture.completedFuture(before);
+        }
+        final boolean mayHaveLeader = before == null || before.hasLeader();
+        final long expected = before == null ? log.replicas().getAsLong() : SourceState.membersOf(before.statuses());
+        if (!readsEnds)
+        {
+            return log.statuses(enough(expected, mayHaveLeader))
+                .thenApply(statuses -> new SourceState(statuses, SourceState.leaderIn(statuses).isPresent(), 0, null));
+        }
+        final CompletableFuture<OptionalLong> ends =
+            mayHaveLeader ? log.end(timeout()) : CompletableFuture.completedFuture(OptionalLong.empty());
+        return ends.thenCompose(end -> log.statuses(enough(expected, end.isPresent()))
+            .thenApply(statuses -> new SourceState(statuses, end.isPresent(), end.orElse(0), null)));
+    }
+
+    /** Starts a timeout, which also ends when the command is interrupted. */
+    BooleanSupplier timeout()
+    {
+        final long startNs = System.nanoTime();
+        return () -> System.nanoTime() - startNs >= timeoutNs || isStopped.getAsBoolean();
+    }
+
+    private Predicate<Map<Integer, MemberStatus>> enough(final long expected, final boolean awaitsLeader)
+    {
+        final BooleanSupplier timeout = timeout();
+        final long startNs = System.nanoTime();
+        final AtomicLong wantingNs = new AtomicLong(startNs);
+        return statuses ->
+        {
+            final long nowNs = System.nanoTime();
+            if (awaitsLeader ? SourceState.leaderIn(statuses).isEmpty() : statuses.isEmpty())
+            {
+                wantingNs.set(nowNs);
+                return timeout.getAsBoolean() && (nowNs - startNs >= GRACE_NS || isStopped.getAsBoolean());
+            }
+            return (expected & ~SourceState.membersOf(statuses)) == MemberSet.EMPTY ||
+                nowNs - wantingNs.get() >= GRACE_NS;
+        };
+    }
+}

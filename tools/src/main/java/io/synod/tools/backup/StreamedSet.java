@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.backup.BackupOutput;
+import io.synod.backup.BackupWriter;
+
+/** Writes a {@link SetStream}. The caller closes the output. */
+final class StreamedSet implements SetOutput
+{
+    private final String name;
+    private final BackupOutput output;
+    private long position;
+
+    /** The name is for messages. */
+    StreamedSet(final String name, final BackupOutput output)
+    {
+        this.name = name;
+        this.output = output;
+    }
+
+    @Override
+    public BackupWriter open(final int id)
+    {
+        return new BackupWriter(name, new Copy(id));
+    }
+
+    void finish(final BackupSet set) throws IOException
+    {
+        append(SetStream.MANIFEST, set.text().getBytes(StandardCharsets.US_ASCII));
+        output.finish();
+    }
+
+    private void append(final int kind, final byte[] body) throws IOException
+    {
+        if (position == 0)
+        {
+            send(SetStream.head());
+        }
+        send(SetStream.frame(position, kind, body));
+    }
+
+    private void send(final byte[] bytes) throws IOException
+    {
+        output.write(new UnsafeBuffer(bytes), 0, bytes.length);
+        position += bytes.length;
+    }
+
+    /** The frames of one log. */
+    private final class Copy implements BackupOutput
+    {
+        private final int id;
+        private boolean isBegun;
+
+        Copy(final int id)
+        {
+            this.id = id;
+        }
+
+        @Override
+        public boolean pollRoom() throws IOException
+        {
+            return output.pollRoom();
+        }
+
+        @Override
+        public void write(final DirectBuffer buffer, final int index, final int length) throws IOException
+        {
+            if (!isBegun)
+            {
+                append(SetStream.BEGIN, SetStream.bodyOfBegin(id));
+                isBegun = true;
+            }
+            final byte[] body = new byte[length];
+            buffer.getBytes(index, body);
+            append(SetStream.DATA, body);
+        }
+
+        @Override
+        public void startAgain()
+        {
+            isBegun = false;
+        }
+
+        @Override
+        public void finish()
+        {
+            // The manifest lists the copies that are whole.
+        }
+
+        @Override
+        public void close()
+        {
+            // The stream continues with the next log.
+        }
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.node.ClientConfig;
+
+/** Ends a command with one line and an exit code. */
+public final class CommandFailure extends RuntimeException
+{
+    private static final long serialVersionUID = 1;
+
+    public final int exitCode;
+
+    private CommandFailure(final String message, final int exitCode)
+    {
+        super(message);
+        this.exitCode = exitCode;
+    }
+
+    /** Returns the result of a request to the catalog, or ends the command. */
+    public static <T> T await(final CompletableFuture<T> request, final ClientConfig config, final long timeoutNs)
+        throws InterruptedException
+    {
+        try
+        {
+            return request.get(timeoutNs, TimeUnit.NANOSECONDS);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw new CommandFailure(Silence.probe(config).causeOr("the catalog of named logs gave no result within " +
+                TimeOption.text(timeoutNs) + "; run 'synod doctor' to find the cause"), Exit.UNREACHABLE);
+        }
+        catch (final ExecutionException ex)
+        {
+            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+            throw new CommandFailure(
+                ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
+        }
+    }
+}

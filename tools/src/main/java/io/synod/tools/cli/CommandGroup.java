@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import picocli.CommandLine.Command;
+
+/** A command that only groups subcommands. Without one, it prints its usage. */
+@Command(synopsisSubcommandLabel = "COMMAND")
+public abstract class CommandGroup extends ToolCommand implements Runnable
+{
+    @Override
+    public final void run()
+    {
+        commandLine().usage(out());
+    }
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import io.synod.options.Option;
+import io.synod.options.OptionType;
+import io.synod.options.OptionValues;
+import io.synod.protocol.ConfigException;
+
+import static io.synod.options.OptionType.BOOLEAN;
+import static io.synod.options.OptionType.DURATION;
+import static io.synod.options.OptionType.PATH;
+
+/**
+ * Declares the options of the gateways. They share an options file with those of the member, and
+ * {@code docs/reference/options.md} is generated from both.
+ */
+public final class GatewayOptions
+{
+    private static final List<Option<?>> ALL = new ArrayList<>();
+    private static final OptionType<String> ADDRESS = OptionType.text("`host:port`");
+    private static final OptionType<List<String>> URLS = OptionType.list("`id=url,...`");
+
+    public static final Option<String> ETCD_LISTEN = add(Option.of("etcd.listen", ADDRESS,
+        "Enables the etcd gateway at this TCP address."));
+    public static final Option<Map<Integer, String>> ETCD_CLIENT_URLS = add(Option.of("etcd.clientUrls",
+        new OptionType<>(URLS.form(), GatewayOptions::parseUrls, GatewayOptions::formatUrls),
+        "The members' gateway URLs, which clients get in the member list.")
+        .byDefault("this gateway only", values -> Map.of()));
+    public static final Option<List<String>> ETCD_CORS = add(Option.of("etcd.cors",
+        OptionType.list("`origin,...` or `*`"),
+        "Web origins whose scripts may call the gateway.")
+        .byDefault(List.of("*")));
+
+    public static final Option<String> ZOOKEEPER_LISTEN = add(Option.of("zookeeper.listen", ADDRESS,
+        "Enables the ZooKeeper gateway at this TCP address."));
+    public static final Option<String> ZOOKEEPER_ADMIN = add(Option.of("zookeeper.admin", ADDRESS,
+        "Serves the read-only HTTP commands of ZooKeeper's admin server."));
+    public static final Option<String> ZOOKEEPER_SUPER_DIGEST = add(Option.of("zookeeper.superDigest",
+        OptionType.text("`name:hash`"),
+        "The digest identity that passes every ACL check.")
+        .secret());
+    public static final Option<Long> ZOOKEEPER_MAX_SESSION_TIMEOUT = add(
+        Option.of("zookeeper.maxSessionTimeout", DURATION,
+        "Upper limit of session timeouts. Set the same value on all gateways.")
+        .byDefault(TimeUnit.SECONDS.toNanos(40)).range("4s", "24d"));
+    public static final Option<List<String>> ZOOKEEPER_ALLOWED_WORDS = add(Option.of("zookeeper.allowedWords",
+        OptionType.list("`word,...` or `*`"),
+        "Allowed four-letter words and admin commands, like `4lw.commands.whitelist`. `srvr` is always allowed.")
+        .byDefault(List.of("*")));
+    public static final Option<Long> ZOOKEEPER_CONTAINER_CHECK_INTERVAL = add(
+        Option.of("zookeeper.containerCheckInterval", DURATION,
+        "How often empty containers and expired TTL nodes are deleted. The shortest value of all gateways applies.")
+        .byDefault(TimeUnit.MINUTES.toNanos(1)).range("10ms", "1min"));
+
+    public static final Option<Path> CERT_FILE = add(Option.of("gateway.certFile", PATH,
+        "PEM certificate. Enables TLS on the gateways."));
+    public static final Option<Path> KEY_FILE = add(Option.of("gateway.keyFile", PATH,
+        "The certificate's private key, as PKCS #8."));
+    public static final Option<Path> TRUSTED_CA_FILE = add(Option.of("gateway.trustedCaFile", PATH,
+        "Clients need a certificate from one of these authorities."));
+    public static final Option<Boolean> CLIENT_CERT_AUTH = add(Option.of("gateway.clientCertAuth", BOOLEAN,
+        "The common name of a client certificate is the etcd user. Needs `gateway.trustedCaFile`.")
+        .byDefault(false));
+
+    private GatewayOptions()
+    {
+    }
+
+    private static <T> Option<T> add(final Option<T> option)
+    {
+        ALL.add(option);
+        return option;
+    }
+
+    /** All options, in the order of the manual. */
+    public static List<Option<?>> all()
+    {
+        return List.copyOf(ALL);
+    }
+
+    /** Removes the options of the gateways from an options file, and returns them. */
+    public static Properties takeFrom(final Properties properties)
+    {
+        final Properties taken = new Properties();
+        for (final Option<?> option : ALL)
+        {
+            if (properties.containsKey(option.name()))
+            {
+                taken.put(option.name(), properties.remove(option.name()));
+            }
+        }
+        return taken;
+    }
+
+    /**
+     * Whether the gateways use TLS.
+     *
+     * @throws ConfigException if the TLS options are incomplete.
+     */
+    public static boolean usesTls(final OptionValues values)
+    {
+        final boolean hasCertificate = values.get(CERT_FILE) != null;
+        final boolean hasKey = values.get(KEY_FILE) != null;
+        final boolean hasAuthorities = values.get(TRUSTED_CA_FILE) != null;
+        if (!hasCertificate && !hasKey && !hasAuthorities && !values.get(CLIENT_CERT_AUTH))
+        {
+            return false;
+        }
+        if (!hasCertificate || !hasKey)
+        {
+            throw new ConfigException("TLS needs both --cert-file and --key-file (" + CERT_FILE + " and " + KEY_FILE +
+                " in an options file)");
+        }
+        if (values.get(CLIENT_CERT_AUTH) && !hasAuthorities)
+        {
+            throw new ConfigException(values.labelOf(CLIENT_CERT_AUTH) + " needs --trusted-ca-file (" +
+                TRUSTED_CA_FILE + " in an options file), with the authorities that issue client certificates");
+        }
+        return true;
+    }
+
+    private static Map<Integer, String> parseUrls(final String name, final String text)
+    {
+        final Map<Integer, String> urls = new TreeMap<>();
+        for (final String part : URLS.parser().apply(name, text))
+        {
+            if (!part.matches("[0-9]{1,2}=.+"))
+            {
+                throw new ConfigException(
+                    name + " has '" + part + "', must be a member id and a URL, as in 0=http://10.0.0.1:2379");
+            }
+            final int equals = part.indexOf('=');
+            urls.put(Integer.valueOf(part.substring(0, equals)), part.substring(equals + 1));
+        }
+        return urls;
+    }
+
+    private static String formatUrls(final Map<Integer, String> urls)
+    {
+        return new TreeMap<>(urls).entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+import io.synod.transport.aeron.Daemon;
+
+/**
+ * Reads lines as bytes, on a thread of its own, because the thread that polls an appender must not wait for a slow
+ * pipe.
+ */
+public final class LineFeed
+{
+    private static final int AHEAD = 1 << 14;
+    private static final int BYTES_AHEAD = 32 << 20;
+
+    /**
+     * Guarded by this. Holds at most {@link #AHEAD} lines, and {@link #BYTES_AHEAD} bytes unless a single line is
+     * longer.
+     */
+    private final Queue<byte[]> lines = new ArrayDeque<>();
+    private long bytes;
+    private volatile boolean isRead;
+    private volatile IOException problem;
+
+    private LineFeed()
+    {
+    }
+
+    /** Begins to read lines for {@link #poll}. The stream is read to its end, but not closed. */
+    public static LineFeed of(final InputStream in)
+    {
+        final LineFeed feed = new LineFeed();
+        Daemon.start("synod-lines", () -> feed.run(new LineReader(in)));
+        return feed;
+    }
+
+    private void run(final LineReader reader)
+    {
+        try
+        {
+            for (byte[] line = reader.next(); line != null; line = reader.next())
+            {
+                put(line);
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        catch (final IOException ex)
+        {
+            problem = ex;
+        }
+        catch (final Throwable ex)
+        {
+            problem = new IOException("the input cannot be read: " + ex, ex);
+        }
+        finally
+        {
+            isRead = true;
+        }
+    }
+
+    private synchronized void put(final byte[] line) throws InterruptedException
+    {
+        while (lines.size() >= AHEAD || !lines.isEmpty() && bytes + line.length > BYTES_AHEAD)
+        {
+            wait();
+        }
+        lines.add(line);
+        bytes += line.length;
+    }
+
+    /** The next line; null if there is none yet, or the input has ended. */
+    public synchronized byte[] poll()
+    {
+        final byte[] line = lines.poll();
+        if (line != null)
+        {
+            bytes -= line.length;
+            notifyAll();
+        }
+        return line;
+    }
+
+    /** Whether the whole input was read, so that no line will be added. Lines may still wait to be polled. */
+    public boolean isRead()
+    {
+        return isRead;
+    }
+
+    /** Whether the whole input was read and polled, so that {@link #poll} will never return a line again. */
+    public boolean isEnded()
+    {
+        return isRead && waiting() == 0;
+    }
+
+    /** Number of lines that can be polled now. */
+    public synchronized int waiting()
+    {
+        return lines.size();
+    }
+
+    /** The error that has ended the input; null if there was none. */
+    public IOException problem()
+    {
+        return problem;
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import org.agrona.CloseHelper;
+import picocli.CommandLine.Option;
+
+import io.synod.OrderedLog;
+import io.synod.node.ClientConfig;
+import io.synod.node.ClusterAdmin;
+import io.synod.node.SynodClient;
+
+/** The option with which a command works on a named log instead of the cluster's main log. */
+public final class LogChoice
+{
+    @Option(
+        names = "--log",
+        paramLabel = "NAME",
+        converter = LogNameOption.class,
+        description = "Uses this named log; see 'synod log'. Default: the cluster's main log.")
+    private String name;
+
+    /** An administration interface, with the client that it needs, if any. */
+    public record Admin(ClusterAdmin admin, SynodClient client) implements AutoCloseable
+    {
+        @Override
+        public void close()
+        {
+            CloseHelper.closeAll(admin, client);
+        }
+    }
+
+    /** Returns the chosen log, which is closed with the client. */
+    public OrderedLog of(final SynodClient client, final ClientConfig config, final long timeoutNs)
+        throws InterruptedException
+    {
+        return name == null ? client : CommandFailure.await(client.logs().logAsync(name), config, timeoutNs);
+    }
+
+    public Admin openAdmin(final ClientConfig config, final long timeoutNs) throws InterruptedException
+    {
+        if (name == null)
+        {
+            return new Admin(ClusterAdmin.connect(config), null);
+        }
+        final SynodClient client = SynodClient.connect(config);
+        try
+        {
+            of(client, config, timeoutNs);
+            return new Admin(client.admin(name), client);
+        }
+        catch (final Throwable ex)
+        {
+            CloseHelper.quietClose(client);
+            throw ex;
+        }
+    }
+}

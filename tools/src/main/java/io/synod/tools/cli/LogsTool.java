@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
+
+/** The base of the commands that use several named logs: a client, a timeout, and the exit codes of failures. */
+public abstract class LogsTool extends ToolCommand implements Callable<Integer>
+{
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
+        description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
+    private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
+
+    private SynodClient connected;
+
+    /** Returns the exit code. An {@link IllegalArgumentException} is reported as a usage error. */
+    public abstract int run(NamedLogs logs) throws InterruptedException;
+
+    @Override
+    public final Integer call() throws InterruptedException
+    {
+        final ClientConfig config = cluster.toConfig();
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            connected = client;
+            return run(client.logs());
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return complain(ex.getMessage(), Exit.USAGE);
+        }
+        catch (final SynodException ex)
+        {
+            return switch (ex.reason())
+            {
+                case TIMED_OUT, UNREACHABLE, NO_LEADER ->
+                    complain(Silence.probe(config).causeOr(ex.getMessage()), Exit.UNREACHABLE);
+                case NOT_PERMITTED -> complain(ex.getMessage(), Exit.USAGE);
+                default -> complain(ex.getMessage());
+            };
+        }
+        finally
+        {
+            out().flush();
+        }
+    }
+
+    /** Valid during {@link #run}. */
+    public final SynodClient client()
+    {
+        return connected;
+    }
+
+    public final long timeoutNs()
+    {
+        return timeoutNs;
+    }
+
+    public final <T> T await(final CompletableFuture<T> future) throws InterruptedException
+    {
+        try
+        {
+            return future.get(timeoutNs, TimeUnit.NANOSECONDS);
+        }
+        catch (final ExecutionException ex)
+        {
+            if (ex.getCause() instanceof TimeoutException)
+            {
+                throw timedOut();
+            }
+            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+            throw new SynodException(reason, ex.getCause().getMessage(), ex);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw timedOut();
+        }
+    }
+
+    public final SynodException timedOut()
+    {
+        return new SynodException(
+            Reason.TIMED_OUT, "no result within " + TimeOption.text(timeoutNs) + "; run 'synod doctor'");
+    }
+
+    /** Prints rows in columns that fit their longest cell. */
+    public final void printTable(final List<List<String>> rows)
+    {
+        final int[] widths = new int[rows.get(0).size()];
+        Arrays.setAll(widths, column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0));
+        for (final List<String> row : rows)
+        {
+            out().println(IntStream.range(0, widths.length)
+                .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length()))
+                .collect(Collectors.joining("  ")).stripTrailing());
+        }
+    }
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import io.synod.node.Options;
+
+/** Reads options from a file and from the command line, which overrides the file. */
+public class OptionSettings
+{
+    /** Options that clients and members must have in common. */
+    private static final Set<String> SHARED = Set.of("members", "clusterName", "keys");
+
+    @Option(
+        names = "--config",
+        paramLabel = "FILE",
+        description = "Reads options from a file with name=value in each line. Clients can use a member's file. " +
+            "The command line overrides the file.")
+    private Path file;
+
+    @Option(
+        names = "--keys",
+        paramLabel = "FILE",
+        description = "The key file, from 'synod keys'. Default: none; in a cluster without keys, anyone who can " +
+            "reach a member has all rights.")
+    private String keys;
+
+    @Option(
+        names = "--set",
+        paramLabel = "NAME=VALUE",
+        description = "Sets any option of docs/reference/options.md, as in --set timing.heartbeatInterval=20ms.")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
+    @Spec
+    private CommandSpec spec;
+
+    /**
+     * Returns all options that were given for a member. The map holds the options that have dedicated flags; a null
+     * value means that the flag was not given.
+     */
+    public Properties ofMember(final Map<String, String> commandLine)
+    {
+        return overridden(file == null ? new Properties() : Options.read(file), commandLine);
+    }
+
+    /**
+     * As {@link #ofMember}, for a client. If the file is that of a member, only the options that both have in common
+     * are used. Options of gateways are left out.
+     */
+    Properties ofClient(final Map<String, String> commandLine)
+    {
+        final Properties properties = file == null ? new Properties() : Options.read(file);
+        // A file that all members share has no memberId.
+        if (properties.containsKey("memberId") || properties.containsKey("dataDirectory"))
+        {
+            properties.keySet().retainAll(SHARED);
+        }
+        final Properties ofGateways = GatewayOptions.takeFrom(overridden(properties, commandLine));
+        if (!(spec.commandLine().getCommand() instanceof ServiceCommand))
+        {
+            warnIgnored(ofGateways::containsKey, "by this command: it is for gateways");
+        }
+        return properties;
+    }
+
+    boolean isSetOnCommandLine(final String name)
+    {
+        return settings.containsKey(name);
+    }
+
+    /** Warns of each selected option of {@code --set}. A file may have options for other commands. */
+    void warnIgnored(final Predicate<String> isIgnored, final String reason)
+    {
+        final String command = spec.commandLine().getCommandSpec().qualifiedName();
+        final PrintWriter err = spec.commandLine().getErr();
+        settings.keySet().stream().filter(isIgnored)
+            .forEach(name -> err.println(command + ": warning: --set " + name + " is ignored " + reason));
+        err.flush();
+    }
+
+    private Properties overridden(final Properties properties, final Map<String, String> commandLine)
+    {
+        settings.forEach(properties::setProperty);
+        if (keys != null)
+        {
+            properties.setProperty("keys", keys);
+        }
+        commandLine.forEach((name, value) ->
+        {
+            if (value != null)
+            {
+                properties.setProperty(name, value);
+            }
+        });
+        warnIgnored(name -> !settings.get(name).equals(properties.getProperty(name)),
+            "because another option on the command line sets a different value");
+        return properties;
+    }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Notices that the process is told to end (Ctrl-C, kill), and gives the command a moment to finish. */
+public final class StopSignal implements AutoCloseable
+{
+    private static final long PATIENCE_MS = 2000;
+
+    private final CountDownLatch ended = new CountDownLatch(1);
+    private final Thread hook = new Thread(this::onExit, "synod-stop");
+    private volatile boolean isAsked;
+
+    public StopSignal()
+    {
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    private void onExit()
+    {
+        isAsked = true;
+        try
+        {
+            ended.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    public boolean isAsked()
+    {
+        return isAsked;
+    }
+
+    /** Says that the command has finished. */
+    @Override
+    public void close()
+    {
+        ended.countDown();
+        if (!isAsked)
+        {
+            try
+            {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            }
+            catch (final IllegalStateException ex)
+            {
+                // The process is ending already, and no longer needs to wait.
+                isAsked = true;
+            }
+        }
+    }
+}

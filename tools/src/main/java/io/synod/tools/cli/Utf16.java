@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+
+/**
+ * Recognizes UTF-16 input by its first line. Split at LF bytes, such input would be stored with a stray zero in each
+ * line. Commands may be binary, so a zero byte alone proves nothing.
+ */
+final class Utf16
+{
+    /** Stands for a byte that has not arrived. */
+    static final int UNKNOWN = -1;
+
+    private Utf16()
+    {
+    }
+
+    /**
+     * Returns whether the input is UTF-16.
+     *
+     * @param line        the bytes before the first LF.
+     * @param hasLineFeed false if the input ended without one.
+     * @param next        the byte after the LF, or {@link #UNKNOWN}.
+     */
+    static boolean isFirstLine(final byte[] line, final boolean hasLineFeed, final int next)
+    {
+        if (hasMark(line) && IntStream.range(2, line.length).anyMatch(i -> line[i] == 0))
+        {
+            return true;
+        }
+        if (line.length % 2 == 1)
+        {
+            return hasLineFeed && line[line.length - 1] == 0 && isText(line, true);
+        }
+        if (next != UNKNOWN)
+        {
+            return next == 0 && isText(line, false);
+        }
+        // Without the zero of the line feed, only Latin letters are evidence: every second byte is zero.
+        return line.length >= 4 && (isLatin(line, false) || (!hasLineFeed && isLatin(line, true)));
+    }
+
+    /** The name for iconv of the encoding of a line that was recognized. */
+    static String encodingOf(final byte[] line)
+    {
+        if (hasMark(line))
+        {
+            return "UTF-16";
+        }
+        return line.length % 2 == 1 || (line.length > 0 && isLatin(line, true)) ? "UTF-16BE" : "UTF-16LE";
+    }
+
+    private static boolean hasMark(final byte[] line)
+    {
+        final int mark = line.length < 2 ? 0 : (line[0] & 0xFF) << 8 | (line[1] & 0xFF);
+        return mark == 0xFEFF || mark == 0xFFFE;
+    }
+
+    /** Any two ASCII letters are also a Chinese character, so a line that is text in UTF-8 does not count. */
+    private static boolean isText(final byte[] line, final boolean isBigEndian)
+    {
+        final int length = line.length & ~1;
+        return isPrintable(decode(line, isBigEndian)) &&
+            (length == 0 || !isPrintable(new String(line, 0, length, StandardCharsets.UTF_8)));
+    }
+
+    private static boolean isLatin(final byte[] line, final boolean isBigEndian)
+    {
+        final String text = decode(line, isBigEndian);
+        return isPrintable(text) && text.chars().allMatch(letter -> letter <= 0xFF);
+    }
+
+    private static String decode(final byte[] line, final boolean isBigEndian)
+    {
+        return new String(
+            line, 0, line.length & ~1, isBigEndian ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
+    }
+
+    private static boolean isPrintable(final String text)
+    {
+        return text.codePoints().allMatch(point -> point == '\t' || point == '\r' ||
+            (point != 0xFFFD && Character.isDefined(point) && !Character.isISOControl(point)));
+    }
+}

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.FileInputStream;
+import java.io.FileNotFoundException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import io.synod.Appender;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.LineFeed;
+import io.synod.tools.cli.LogChoice;
+import io.synod.tools.cli.Output;
+import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.StopSignal;
+import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.ToolCommand;
+
+/** Appends lines as commands. */
+@Command(
+    name = "append",
+    description = {
+        "Appends each line of standard input or of a file as one command.",
+        "Prints each command's sequence number in input order, or 'unknown' or 'refused' if it has none. Prints a " +
+            "summary to standard error. Line endings (LF or CRLF) and a leading byte order mark are not part of a " +
+            "command. A refused line, such as one that is too long, stops the command."
+    },
+    footer = {
+        "",
+        "Example:",
+        "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
+        "  echo hello | synod append --members $M",
+        "",
+        "Exit codes: 0 every line was appended; 1 a line was refused or has an unknown outcome; 2 usage " +
+            "error; 3 no leader was found, and nothing was appended."
+    })
+public final class AppendCommand extends ToolCommand implements Callable<Integer>
+{
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private LogChoice log = new LogChoice();
+
+    @Option(names = "--file", paramLabel = "FILE", description = "Reads this file. Default: standard input.")
+    private Path file;
+
+    @Option(
+        names = "--rate",
+        paramLabel = "N/s",
+        description = "Lines per second. Latency is measured from each line's scheduled time. Default: as fast as " +
+            "the cluster accepts them.")
+    private String rate;
+
+    @Option(names = "--quiet", description = "Prints only the summary, without sequence numbers.")
+    private boolean isQuiet;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
+        description = "Gives up after this long without an acknowledgement, for example 500ms. A number without a " +
+            "unit is seconds. Default: 30s.")
+    private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        final Pacer pacer = new Pacer(rate == null ? 0 : Pacer.rateOf(rate));
+        final ClientConfig config = cluster.toConfig();
+        final LineFeed lines = LineFeed.of(open());
+        final PrintWriter err = commandLine().getErr();
+        try (StopSignal stop = new StopSignal();
+            LinePrinter printer = new LinePrinter(Output.buffered(out()), stop::isAsked);
+            SynodClient client = SynodClient.connect(config))
+        {
+            final Appender appender = log.of(client, config, timeoutNs).newAppender();
+            final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
+                timeoutNs, stop::isAsked, () -> Silence.probe(config));
+            final int exitCode = run.run();
+            if (lines.problem() != null)
+            {
+                err.println("synod append: " + lines.problem().getMessage());
+                err.flush();
+                return Exit.FINDING;
+            }
+            return exitCode;
+        }
+    }
+
+    private InputStream open()
+    {
+        try
+        {
+            return file == null ? System.in : new FileInputStream(file.toFile());
+        }
+        catch (final FileNotFoundException ex)
+        {
+            throw new ConfigException("--file " + ex.getMessage());
+        }
+    }
+}

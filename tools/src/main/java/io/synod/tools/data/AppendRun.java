@@ -1,0 +1,317 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.PrintWriter;
+import java.util.ArrayDeque;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.AckHandler;
+import io.synod.Acknowledged;
+import io.synod.Appender;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.LineFeed;
+import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.TimeOption;
+
+/** Appends lines until they end, one is refused, or nothing is acknowledged for a timeout. One thread. */
+final class AppendRun implements AckHandler
+{
+    private static final long NEWS_NS = 2_000_000_000L;
+    private static final int AT_ONCE = 64;
+    private static final long MAX_PARK_NS = 100_000;
+    private static final long LONGEST_STEP_NS = 200_000_000L;
+
+    /**
+     * A line whose outcome is not printed yet. Refused lines are kept, too, so that outcomes are printed in the order
+     * of the lines.
+     */
+    private record Waiting(long lineNumber, long dueNs, boolean isRefused)
+    {
+    }
+
+    private final Appender appender;
+    private final LineFeed lines;
+    private final Pacer pacer;
+    private final LinePrinter printer;
+    private final PrintWriter err;
+    private final long timeoutNs;
+    private final BooleanSupplier isStopped;
+    private final Supplier<Silence> silence;
+    private final Latencies latencies = new Latencies();
+    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
+    private final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
+    private byte[] next;
+    private long lineNumber;
+    private long nowNs;
+    private long movedNs;
+    private boolean wasConnected;
+    private long obstacleTold;
+    private long acknowledged;
+    private long unknown;
+    private long refused;
+
+    /**
+     * Makes a run.
+     *
+     * @param appender  used only by this run.
+     * @param printer   prints the outcomes, and is closed at the end; null for none.
+     * @param isStopped whether the user has stopped the command.
+     * @param silence   probes the members when the run gives up.
+     */
+    AppendRun(
+        final Appender appender,
+        final LineFeed lines,
+        final Pacer pacer,
+        final LinePrinter printer,
+        final PrintWriter err,
+        final long timeoutNs,
+        final BooleanSupplier isStopped,
+        final Supplier<Silence> silence)
+    {
+        this.appender = appender;
+        this.lines = lines;
+        this.pacer = pacer;
+        this.printer = printer;
+        this.err = err;
+        this.timeoutNs = timeoutNs;
+        this.isStopped = isStopped;
+        this.silence = silence;
+    }
+
+    int run()
+    {
+        nowNs = System.nanoTime();
+        movedNs = nowNs;
+        long startNs = nowNs;
+        boolean isOver = false;
+        while (!isOver)
+        {
+            final long beforeNs = nowNs;
+            nowNs = System.nanoTime();
+            // A pause of this process does not count for the timeout.
+            movedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
+            int workCount = appender.poll(this);
+            if (!wasConnected && appender.isConnected())
+            {
+                wasConnected = true;
+                startNs = nowNs;
+                pacer.start(nowNs);
+            }
+            workCount += wasConnected ? offer() : 0;
+            tellWait();
+            isOver = (isComplete() || refused > 0) && appender.inFlight() == 0 || hasTimedOut() ||
+                isStopped.getAsBoolean();
+            idle.idle(workCount);
+        }
+        giveUp();
+        summarise(nowNs - startNs);
+        return exitCode();
+    }
+
+    private int offer()
+    {
+        if (printer != null && printer.isFull())
+        {
+            if (appender.inFlight() == 0)
+            {
+                movedNs = nowNs;
+            }
+            return 0;
+        }
+        int offered = 0;
+        while (refused == 0 && offered < AT_ONCE && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)))
+        {
+            pacer.take();
+            offered++;
+        }
+        return offered;
+    }
+
+    private boolean offerNext(final long dueNs)
+    {
+        if (next == null)
+        {
+            next = lines.poll();
+            lineNumber += next == null ? 0 : 1;
+        }
+        if (next == null)
+        {
+            if (appender.inFlight() == 0)
+            {
+                movedNs = nowNs;
+            }
+            return false;
+        }
+        buffer.wrap(next);
+        final long requestId = appender.offer(buffer, 0, next.length);
+        if (requestId == Appender.TOO_LONG)
+        {
+            refuse();
+        }
+        else if (requestId <= 0)
+        {
+            return false;
+        }
+        else
+        {
+            // A pause of the input does not count for the timeout.
+            if (waiting.isEmpty())
+            {
+                movedNs = nowNs;
+            }
+            waiting.add(new Waiting(lineNumber, dueNs, false));
+        }
+        next = null;
+        return true;
+    }
+
+    private void refuse()
+    {
+        refused++;
+        tell("synod append: line " + lineNumber + " is refused: " + next.length +
+            " bytes, a command has at most " + appender.maxCommandLength() + "; " +
+            Appender.describe(Appender.TOO_LONG));
+        waiting.add(new Waiting(lineNumber, nowNs, true));
+        printRefused();
+    }
+
+    @Override
+    public void onAck(final long requestId, final long sequence, final Acknowledged durability)
+    {
+        latencies.add(nowNs - waiting.remove().dueNs());
+        acknowledged++;
+        movedNs = nowNs;
+        print(Long.toString(sequence));
+        printRefused();
+    }
+
+    @Override
+    public void onRefused(final long requestId, final long reason)
+    {
+        refused++;
+        movedNs = nowNs;
+        tell("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
+            Appender.describe(reason));
+        print("refused");
+        printRefused();
+    }
+
+    @Override
+    public void onUnknown(final long requestId)
+    {
+        unknown++;
+        movedNs = nowNs;
+        tell("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired before the " +
+            "line was acknowledged; it is in the log at most once");
+        print("unknown");
+        printRefused();
+    }
+
+    private void printRefused()
+    {
+        while (!waiting.isEmpty() && waiting.peek().isRefused())
+        {
+            waiting.remove();
+            print("refused");
+        }
+    }
+
+    private void print(final String outcome)
+    {
+        if (printer != null)
+        {
+            printer.print(outcome);
+        }
+    }
+
+    private void tell(final String line)
+    {
+        err.println(line);
+        err.flush();
+    }
+
+    private boolean hasTimedOut()
+    {
+        final boolean isWaiting = !wasConnected || next != null || appender.inFlight() > 0;
+        return isWaiting && nowNs - movedNs >= timeoutNs;
+    }
+
+    private void tellWait()
+    {
+        final long obstacle = appender.obstacle();
+        if (obstacle != 0 && obstacle != obstacleTold && nowNs - movedNs >= NEWS_NS)
+        {
+            obstacleTold = obstacle;
+            tell("synod append: still retrying: " + Appender.describe(obstacle));
+        }
+    }
+
+    /** Prints the outcome of all lines that are left. Those that were offered but not acknowledged are unknown. */
+    private void giveUp()
+    {
+        while (!waiting.isEmpty())
+        {
+            final boolean isRefused = waiting.remove().isRefused();
+            unknown += isRefused ? 0 : 1;
+            print(isRefused ? "refused" : "unknown");
+        }
+        CloseHelper.close(printer);
+    }
+
+    /** Whether every line was read and offered. */
+    private boolean isComplete()
+    {
+        return next == null && lines.isEnded();
+    }
+
+    private void summarise(final long tookNs)
+    {
+        if (lineNumber == 0 && isComplete())
+        {
+            tell("0 appended" + (lines.problem() == null ? ": the input was empty" : ""));
+            return;
+        }
+        if (!wasConnected && !isStopped.getAsBoolean())
+        {
+            tell("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
+                silence.get().causeOr(Appender.describe(appender.obstacle())));
+            return;
+        }
+        final double rate = acknowledged / Math.max(1e-9, tookNs / 1e9);
+        tell(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
+            acknowledged, tookNs / 1e9, rate, latencies.full(), unknown, refused));
+        if (!isComplete())
+        {
+            tell("synod append: " + reasonForStop() + "; line " + (next == null ? lineNumber + 1 : lineNumber) +
+                " and those after it were not appended");
+        }
+    }
+
+    private String reasonForStop()
+    {
+        if (refused > 0)
+        {
+            return "stopped at a refused line";
+        }
+        return isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was acknowledged for " +
+            TimeOption.text(timeoutNs) + ", " + silence.get().causeOr("run 'synod doctor' to find the cause");
+    }
+
+    private int exitCode()
+    {
+        if (!wasConnected && !(lineNumber == 0 && isComplete()))
+        {
+            return Exit.UNREACHABLE;
+        }
+        return unknown == 0 && refused == 0 && isComplete() ? Exit.OK : Exit.FINDING;
+    }
+}

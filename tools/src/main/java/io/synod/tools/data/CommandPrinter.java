@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+
+import io.synod.CommandHandler;
+import io.synod.tools.cli.CommandText;
+import io.synod.tools.cli.JsonLines;
+
+/** Prints the commands of the log, one in each line. */
+interface CommandPrinter extends CommandHandler
+{
+    /** Prints text for people: sequence, time and command. */
+    static CommandPrinter text(final PrintWriter out)
+    {
+        return (sequence, timeNs, sessionId, buffer, offset, length) -> out.println(
+            sequence + "  " + Instant.ofEpochSecond(0, timeNs) + "  " +
+                CommandText.escaped(CommandText.bytes(buffer, offset, length)));
+    }
+
+    /**
+     * Prints JSON for programs, one object in each line. A command that is not UTF-8 has the field {@code base64}
+     * instead of {@code text}.
+     */
+    static CommandPrinter json(final PrintWriter out)
+    {
+        final JsonLines lines = new JsonLines(out);
+        return (sequence, timeNs, sessionId, buffer, offset, length) -> lines.print(json ->
+        {
+            final byte[] bytes = CommandText.bytes(buffer, offset, length);
+            final String text = CommandText.textOf(bytes);
+            json.writeNumberField("sequence", sequence);
+            json.writeNumberField("timeNs", timeNs);
+            json.writeNumberField("session", sessionId);
+            if (text == null)
+            {
+                json.writeBinaryField("base64", bytes);
+            }
+            else
+            {
+                json.writeStringField("text", text);
+            }
+        });
+    }
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.PrintWriter;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+import io.synod.transport.aeron.Daemon;
+
+/** Prints lines on a thread of its own, because the thread that polls an appender must not wait for a slow reader. */
+final class LinePrinter implements AutoCloseable
+{
+    private static final int AHEAD = 1 << 14;
+    private static final long LOOK_MS = 500;
+
+    private final PrintWriter out;
+    private final BooleanSupplier isStopping;
+    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
+        1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemon("synod-output"));
+
+    /**
+     * The writer is buffered, and only this printer uses it until it is closed. {@code isStopping} says when
+     * {@link #close} must no longer wait for the reader.
+     */
+    LinePrinter(final PrintWriter out, final BooleanSupplier isStopping)
+    {
+        this.out = out;
+        this.isStopping = isStopping;
+    }
+
+    void print(final String line)
+    {
+        thread.execute(() -> write(line));
+    }
+
+    private void write(final String line)
+    {
+        out.println(line);
+        if (thread.getQueue().isEmpty())
+        {
+            out.flush();
+        }
+    }
+
+    /** Whether too many lines wait for the reader. Further ones are still accepted. */
+    boolean isFull()
+    {
+        return thread.getQueue().size() >= AHEAD;
+    }
+
+    /** Waits until all lines are printed. */
+    @Override
+    public void close()
+    {
+        thread.shutdown();
+        try
+        {
+            boolean isPrinted = thread.awaitTermination(LOOK_MS, TimeUnit.MILLISECONDS);
+            while (!isPrinted && !isStopping.getAsBoolean())
+            {
+                isPrinted = thread.awaitTermination(LOOK_MS, TimeUnit.MILLISECONDS);
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import io.synod.Start;
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.ClientConfig;
+import io.synod.node.ClusterAdmin;
+import io.synod.node.SynodClient;
+import io.synod.protocol.SubscriptionDescriptor;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.LogChoice;
+import io.synod.tools.cli.Output;
+import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.SinceOption;
+import io.synod.tools.cli.StopSignal;
+import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.ToolCommand;
+
+/** Prints the commands of the log. */
+@Command(
+    name = "tail",
+    description = {
+        "Prints commands in log order, with sequence number, time and text.",
+        "Without --follow, stops at the last command that was decided when it started. Unprintable bytes are shown " +
+            "as \\xNN, and a backslash is doubled."
+    },
+    footer = {
+        "",
+        "Example:",
+        "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
+        "  synod tail --from 100 --limit 10 --members $M",
+        "  synod tail --since 10m --follow --members $M",
+        "  synod tail --name audit --members $M",
+        "",
+        "Exit codes: 0 all commands were printed; 1 the members stopped responding, the next command was " +
+            "truncated, or the cluster could not find or save the position; 2 usage error; 3 no member responds."
+    })
+public final class TailCommand extends ToolCommand implements Callable<Integer>
+{
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final String FIRST = "first";
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private LogChoice log = new LogChoice();
+
+    @Option(
+        names = "--from",
+        paramLabel = "N",
+        description = "Starts at this sequence number. Default: first, which is 1 unless the log was truncated.")
+    private String from;
+
+    @Option(
+        names = "--since",
+        paramLabel = "TIME",
+        converter = SinceOption.class,
+        description = "Starts at the first command at or after a time (2026-03-01T14:30:00Z), or from a duration " +
+            "ago (30s, 10m, 2h, 7d).")
+    private Instant since;
+
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "Resumes where the named subscription stopped, and saves its position. --since applies only " +
+            "to a new name; --from can also skip forward. The name holds back truncation until you remove it with " +
+            "'synod subscriptions remove'.")
+    private String name;
+
+    @Option(names = "--follow", description = "Keeps printing new commands until you press Ctrl-C.")
+    private boolean isFollowing;
+
+    @Option(names = "--limit", paramLabel = "N", description = "Prints at most N commands.")
+    private long limit = Long.MAX_VALUE;
+
+    @Option(names = "--json", description = "Prints a JSON object for each command; base64 if it is not UTF-8.")
+    private boolean isJsonWanted;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
+        description = "Gives up if no member responds for this long, for example 500ms. With --follow, applies only " +
+            "at startup. A number without a unit is seconds. Default: 10s.")
+    private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        final long fromSequence = fromSequence();
+        checkAtLeastOne("--limit", limit);
+        if (from != null && since != null)
+        {
+            throw mistake("--from and --since both set the start: use one of them");
+        }
+        if (name != null && !name.matches("[!-~]{1," + SubscriptionDescriptor.MAX_NAME_LENGTH + "}"))
+        {
+            throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
+                " printable ASCII characters and no spaces");
+        }
+        final ClientConfig config = cluster.toConfig();
+        try (StopSignal stop = new StopSignal())
+        {
+            final long endSequence = endOfOrder(config, stop);
+            if (endSequence < 0)
+            {
+                final String hint = "no member of " + config.members() + " responds; run 'synod doctor' to find the " +
+                    "cause. Keys: " + StatusWords.perhaps(config.transport().keys());
+                return complain(Silence.probe(config).causeOr(hint), Exit.UNREACHABLE);
+            }
+            final int exitCode = print(config, fromSequence, endSequence, stop);
+            if (exitCode != Exit.OK)
+            {
+                Silence.probe(config).cause().ifPresent(this::complain);
+            }
+            return exitCode;
+        }
+    }
+
+    private long fromSequence()
+    {
+        if (from == null || FIRST.equals(from))
+        {
+            return TailRun.FIRST_KEPT;
+        }
+        try
+        {
+            final long sequence = Long.parseLong(from);
+            checkAtLeastOne("--from", sequence);
+            return sequence;
+        }
+        catch (final NumberFormatException ex)
+        {
+            throw mistake("--from=" + from + " must be the sequence of a command, or " + FIRST);
+        }
+    }
+
+    private void checkAtLeastOne(final String option, final long value)
+    {
+        if (value < 1)
+        {
+            throw mistake(option + "=" + value + " must be at least 1");
+        }
+    }
+
+    /** The greatest decided sequence that a member reports; -1 if none answers. */
+    private long endOfOrder(final ClientConfig config, final StopSignal stop) throws InterruptedException
+    {
+        try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
+        {
+            final ClusterAdmin admin = open.admin();
+            // Wait a second for all members, and longer only until one has answered: a dead member must not delay the
+            // output.
+            List<ClusterAdmin.Answer> answers = admin.status(SECOND);
+            final long deadlineNs = System.nanoTime() + timeoutNs;
+            while (answers.stream().allMatch(answer -> answer.status() == null) &&
+                System.nanoTime() - deadlineNs < 0 && !stop.isAsked())
+            {
+                answers = admin.status(SECOND);
+            }
+            return answers.stream().filter(answer -> answer.status() != null)
+                .mapToLong(answer -> answer.status().decidedSequence).max().orElse(-1);
+        }
+    }
+
+    private int print(
+        final ClientConfig config, final long fromSequence, final long endSequence, final StopSignal stop)
+        throws InterruptedException
+    {
+        final PrintWriter out = Output.buffered(out());
+        final CommandPrinter printer = isJsonWanted ? CommandPrinter.json(out) : CommandPrinter.text(out);
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            final TailRun run =
+                new TailRun(
+                log.of(client, config, timeoutNs), printer, out, this::complain, stop::isAsked, timeoutNs, isFollowing);
+            if (name != null)
+            {
+                return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);
+            }
+            return since == null ?
+                run.run(fromSequence, limit, endSequence) : run.runFrom(Start.time(since), limit, endSequence);
+        }
+        finally
+        {
+            out.flush();
+        }
+    }
+}

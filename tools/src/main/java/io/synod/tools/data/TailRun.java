@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+import io.synod.CommandHandler;
+import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.SynodException;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.TimeOption;
+
+/**
+ * Prints the commands of a log, up to an end or indefinitely. Stops when {@code out} reports that its reader is gone.
+ * {@code timeoutNs} is how long to wait while no member serves the subscription.
+ */
+final class TailRun
+{
+    /** Starts with the first command that the log still has. */
+    static final long FIRST_KEPT = 0;
+
+    private static final int AT_ONCE = 1024;
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final long LONGEST_STEP_NS = 200_000_000L;
+
+    private final OrderedLog log;
+    private final CommandHandler printer;
+    private final PrintWriter out;
+    private final Consumer<String> complaints;
+    private final BooleanSupplier isStopped;
+    private final long timeoutNs;
+    private final boolean isFollowing;
+    /**
+     * Counted here, because the result of a poll includes the duplicates that it skips in an atomic appender's target.
+     */
+    private long printed;
+
+    TailRun(
+        final OrderedLog log, final CommandHandler printer, final PrintWriter out, final Consumer<String> complaints,
+        final BooleanSupplier isStopped, final long timeoutNs, final boolean isFollowing)
+    {
+        this.log = log;
+        this.printer = (sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            printer.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            printed++;
+        };
+        this.out = out;
+        this.complaints = complaints;
+        this.isStopped = isStopped;
+        this.timeoutNs = timeoutNs;
+        this.isFollowing = isFollowing;
+    }
+
+    /**
+     * Prints at most {@code limit} commands from a sequence on, which may be {@link #FIRST_KEPT}. Unless it follows, it
+     * ends at {@code endSequence}, the last command that is decided.
+     */
+    int run(final long fromSequence, final long limit, final long endSequence) throws InterruptedException
+    {
+        long from = Math.max(1, fromSequence);
+        while (true)
+        {
+            try (Subscription subscription = log.subscribe(from, printer))
+            {
+                return print(subscription, limit, endSequence);
+            }
+            catch (final LogTruncatedException ex)
+            {
+                final boolean isPrinted = ex.wantedSequence() > from;
+                if (fromSequence != FIRST_KEPT || isPrinted)
+                {
+                    return reportGap(ex);
+                }
+                from = ex.firstSequence();
+                complaints.accept("the log begins with command " + from + ": earlier commands were truncated");
+            }
+        }
+    }
+
+    /** Like {@link #run}, from a start that has to be looked up. */
+    int runFrom(final Start start, final long limit, final long endSequence) throws InterruptedException
+    {
+        return withSubscription(() -> log.subscribe(start, printer), open -> print(open, limit, endSequence));
+    }
+
+    /**
+     * Like {@link #run}, but resumes a named subscription and saves its position.
+     *
+     * @param start where a new name starts; null to use {@code fromSequence}, which may also skip forward.
+     */
+    int runNamed(
+        final String name, final Start start, final long fromSequence, final long limit, final long endSequence)
+        throws InterruptedException
+    {
+        final boolean[] isPrinted = new boolean[1];
+        // The position moves when the handler returns, so the command must have left the buffer by then.
+        final CommandHandler flushing = (sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            printer.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            if (out.checkError())
+            {
+                throw new UncheckedIOException(new IOException("the output was closed"));
+            }
+            isPrinted[0] = true;
+        };
+        return withSubscription(
+            () -> start == null ?
+                log.subscribe(name, Math.max(1, fromSequence), flushing) : log.subscribe(name, start, flushing),
+            open ->
+            {
+                final int exitCode = print(open, limit, endSequence);
+                if (isPrinted[0] && !isStopped.getAsBoolean() && !open.savePosition(Duration.ofNanos(timeoutNs)))
+                {
+                    complaints.accept("no leader saved the position of '" + name + "' within " +
+                        TimeOption.text(timeoutNs) + ": the next run may repeat commands");
+                    return Exit.FINDING;
+                }
+                return exitCode;
+            });
+    }
+
+    /** Uses an open subscription. */
+    @FunctionalInterface
+    private interface Reading
+    {
+        int exitCode(Subscription subscription) throws InterruptedException;
+    }
+
+    private int withSubscription(final Callable<Subscription> subscribe, final Reading reading)
+        throws InterruptedException
+    {
+        try (Subscription subscription = open(subscribe))
+        {
+            if (subscription == null && !isStopped.getAsBoolean())
+            {
+                complaints.accept("the cluster did not find the start within " + TimeOption.text(timeoutNs) +
+                    "; run 'synod doctor' to find the cause");
+                return Exit.FINDING;
+            }
+            return subscription == null ? Exit.OK : reading.exitCode(subscription);
+        }
+        catch (final LogTruncatedException ex)
+        {
+            return reportGap(ex);
+        }
+        catch (final SynodException ex)
+        {
+            complaints.accept(ex.getMessage());
+            return Exit.FINDING;
+        }
+        catch (final UncheckedIOException ex)
+        {
+            if (!out.checkError())
+            {
+                throw ex;
+            }
+            return Exit.OK;
+        }
+    }
+
+    /**
+     * Subscribes on another thread, because the lookup of a start knows neither the timeout nor Ctrl-C. Returns null
+     * after either; closing the log then ends the lookup.
+     */
+    private Subscription open(final Callable<Subscription> subscribe) throws InterruptedException
+    {
+        final FutureTask<Subscription> opening = new FutureTask<>(subscribe);
+        final Thread thread = new Thread(opening, "synod-tail-start");
+        thread.setDaemon(true);
+        thread.start();
+        for (long leftNs = timeoutNs; leftNs > 0 && !isStopped.getAsBoolean(); leftNs -= LONGEST_STEP_NS)
+        {
+            try
+            {
+                return opening.get(Math.min(leftNs, LONGEST_STEP_NS), TimeUnit.NANOSECONDS);
+            }
+            catch (final TimeoutException ex)
+            {
+                // Checks the timeout and the stop signal.
+            }
+            catch (final ExecutionException ex)
+            {
+                throw ex.getCause() instanceof RuntimeException cause ?
+                    cause : new IllegalStateException(ex.getCause());
+            }
+        }
+        return null;
+    }
+
+    private int reportGap(final LogTruncatedException gap)
+    {
+        complaints.accept("command " + gap.wantedSequence() + " is no longer in the log, which begins with " +
+            gap.firstSequence() + ": use --from " + gap.firstSequence());
+        return Exit.FINDING;
+    }
+
+    private int print(final Subscription subscription, final long limit, final long endSequence)
+        throws InterruptedException
+    {
+        final long throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
+        long nowNs = System.nanoTime();
+        long servedNs = nowNs;
+        boolean isSilenceTold = false;
+        while (printed < limit && subscription.nextSequence() <= throughSequence && !isStopped.getAsBoolean())
+        {
+            final long beforeNs = nowNs;
+            nowNs = System.nanoTime();
+            // A pause of this process or of its reader does not count for the timeout.
+            servedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
+            final long next = subscription.nextSequence();
+            final long rest = Math.min(limit - printed, throughSequence - next + 1);
+            subscription.poll((int)Math.min(AT_ONCE, rest), POLL_TIMEOUT);
+            // Stop if the reader has closed the pipe, as head and less do.
+            if (out.checkError())
+            {
+                return Exit.OK;
+            }
+            if (subscription.nextSequence() > next || isFollowing && subscription.isServed())
+            {
+                servedNs = nowNs;
+                isSilenceTold = false;
+            }
+            else if (nowNs - servedNs >= timeoutNs && !isSilenceTold)
+            {
+                isSilenceTold = true;
+                complaints.accept((isFollowing ? "no member has responded for " : "received nothing for ") +
+                    TimeOption.text(timeoutNs) + ", after sequence " + (subscription.nextSequence() - 1) +
+                    (isFollowing ? "; still retrying, run 'synod doctor' to find the cause" : " of " +
+                    throughSequence));
+                if (!isFollowing)
+                {
+                    return Exit.FINDING;
+                }
+            }
+        }
+        return Exit.OK;
+    }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.logs;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import io.synod.LogDescription;
+import io.synod.ReplicaInfo;
+import io.synod.diagnosis.StatusWords;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.JsonLines;
+import io.synod.tools.cli.LogsTool;
+
+/** The base of {@code log describe} and {@code topic describe}. */
+@Command(footer = {
+    "",
+    "A replica is 'missing' while its member has yet to copy the log. Sizes are measured every five seconds.",
+    "",
+    "Exit codes: 0 each log has a leader, and all replicas respond; 1 they do not, or there is no such log or " +
+        "topic; 2 usage error or a missing right; 3 the cluster does not respond."
+})
+public abstract class DescribeTool extends LogsTool
+{
+    private static final List<String> HEADER = List.of("member", "zone", "role", "files", "first", "last");
+
+    @Option(names = "--json", description = "Prints a JSON object for each log.")
+    private boolean isJsonWanted;
+
+    /** Prints the heading and the replicas of the logs, and returns the exit code. */
+    public final int print(final List<String> heading, final List<LogDescription> logs, final boolean areLogsNamed)
+    {
+        if (isJsonWanted)
+        {
+            final JsonLines lines = new JsonLines(out());
+            logs.forEach(log -> lines.print(json -> write(json, log)));
+        }
+        else
+        {
+            heading.forEach(out()::println);
+            out().println();
+            final List<List<String>> rows = new ArrayList<>();
+            rows.add(prefixed("log", HEADER, areLogsNamed));
+            logs.forEach(log -> log.replicas()
+                .forEach(replica -> rows.add(prefixed(log.info().name(), rowOf(replica), areLogsNamed))));
+            printTable(rows);
+        }
+        out().flush();
+        return reportProblems(logs);
+    }
+
+    private static List<String> prefixed(final String first, final List<String> row, final boolean isPrefixed)
+    {
+        return isPrefixed ? Stream.concat(Stream.of(first), row.stream()).toList() : row;
+    }
+
+    private static List<String> rowOf(final ReplicaInfo replica)
+    {
+        final boolean hasCommands = replica.hasResponded() && replica.firstSequence() <= replica.lastSequence();
+        return List.of(Integer.toString(replica.member()), replica.zone().isEmpty() ? "-" : replica.zone(),
+            wordOf(replica.role()).replace('_', ' '), replica.hasResponded() ? StatusWords.bytes(replica.bytes()) : "-",
+            hasCommands ? StatusWords.number(replica.firstSequence()) : "-",
+            replica.hasResponded() ? StatusWords.number(replica.lastSequence()) : "-");
+    }
+
+    static String wordOf(final Enum<?> constant)
+    {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    private int reportProblems(final List<LogDescription> logs)
+    {
+        final List<String> problems = new ArrayList<>();
+        if (!logs.stream().allMatch(LogDescription::isInfoCurrent))
+        {
+            complain("warning: the catalog did not confirm the options and members, which may be outdated");
+        }
+        addIfAny("no leader: ", logs.stream().filter(log -> log.leader().isEmpty()), problems);
+        addIfAny("a replica is missing or does not respond: ",
+            logs.stream().filter(log -> !log.replicas().stream().allMatch(ReplicaInfo::hasResponded)), problems);
+        return problems.isEmpty() ? Exit.OK : complain(String.join("; ", problems) + "; run 'synod doctor'");
+    }
+
+    private static void addIfAny(final String problem, final Stream<LogDescription> logs, final List<String> problems)
+    {
+        final List<String> names = logs.map(log -> log.info().name()).toList();
+        if (!names.isEmpty())
+        {
+            problems.add(problem + some(names));
+        }
+    }
+
+    /** The first names, and the number of the others. */
+    public static String some(final List<String> names)
+    {
+        final int named = Math.min(names.size(), 5);
+        return String.join(", ", names.subList(0, named)) +
+            (names.size() > named ? " and " + (names.size() - named) + " more" : "");
+    }
+
+    private static void write(final JsonGenerator json, final LogDescription log) throws IOException
+    {
+        json.writeStringField("name", log.info().name());
+        json.writeNumberField("id", log.info().id());
+        json.writeStringField("state", wordOf(log.info().state()));
+        json.writeStringField("options", log.info().options().toString());
+        writeIfKnown(json, "leader", log.leader().map(ReplicaInfo::member).orElse(-1));
+        json.writeArrayFieldStart("replicas");
+        for (final ReplicaInfo replica : log.replicas())
+        {
+            json.writeStartObject();
+            json.writeNumberField("member", replica.member());
+            json.writeStringField("zone", replica.zone().isEmpty() ? null : replica.zone());
+            json.writeStringField("role", wordOf(replica.role()));
+            writeIfKnown(json, "bytes", replica.bytes());
+            writeIfKnown(json, "firstSequence", replica.firstSequence());
+            writeIfKnown(json, "lastSequence", replica.lastSequence());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private static void writeIfKnown(final JsonGenerator json, final String name, final long value) throws IOException
+    {
+        if (value < 0)
+        {
+            json.writeNullField(name);
+        }
+        else
+        {
+            json.writeNumberField(name, value);
+        }
+    }
+}

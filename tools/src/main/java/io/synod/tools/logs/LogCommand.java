@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.logs;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.CommandFailure;
+import io.synod.tools.cli.CommandGroup;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.JsonLines;
+import io.synod.tools.cli.LogNameOption;
+import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.ToolCommand;
+import io.synod.tools.restore.LogRestoreCommand;
+import io.synod.tools.status.MissingParts;
+import io.synod.topics.format.TopicLogs;
+
+/** Creates, alters, lists and drops named logs. */
+@Command(
+    name = "log",
+    description = {
+        "Creates, alters, lists, recovers and drops named logs.",
+        "Each named log has its own order, leader, replicas and retention. The members must run with namedLogs=true."
+    },
+    subcommands = {LogCommand.Create.class, LogAlterCommand.class, LogCommand.ListAll.class, LogCommand.Drop.class,
+        LogDescribeCommand.class, LogRecoverCommand.class, LogRestoreCommand.class},
+    footer = {
+        "",
+        "Example:",
+        "  synod log create orders --members $M",
+        "  echo hello | synod append --log orders --members $M",
+        "  synod tail --log orders --members $M"
+    })
+public final class LogCommand extends CommandGroup
+{
+    /** A command that makes one request to the catalog. */
+    @Command(footer = {
+        "",
+        "Exit codes: 0 success; 1 the cluster rejected the request; 2 usage error or a missing right; 3 the cluster " +
+            "does not respond, and a change may still take effect."
+    })
+    abstract static class CatalogTool extends ToolCommand implements Callable<Integer>
+    {
+        @Mixin
+        private ClusterOptions cluster = new ClusterOptions();
+
+        @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = TimeOption.Seconds.class,
+            description = "How long to wait for the cluster. A number without a unit is seconds. Default: 30s.")
+        private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
+
+        <T> T request(final Function<NamedLogs, CompletableFuture<T>> request) throws InterruptedException
+        {
+            final ClientConfig config = cluster.toConfig();
+            try (SynodClient client = SynodClient.connect(config))
+            {
+                return CommandFailure.await(request.apply(client.logs()), config, timeoutNs);
+            }
+        }
+
+        int print(final String line)
+        {
+            out().println(line);
+            out().flush();
+            return Exit.OK;
+        }
+    }
+
+    @Command(name = "create", description = "Creates a log, and waits until it has a leader.")
+    static final class Create extends CatalogTool
+    {
+        @Parameters(
+            paramLabel = "NAME",
+            converter = LogNameOption.class,
+            description = "Up to 200 letters, digits, '.', '_', '-' and '/', with a letter or digit at the start and " +
+                "after each '/'.")
+        private String name;
+
+        @Mixin
+        private final LogSettings settings = new LogSettings();
+
+        @Option(names = "--machine", paramLabel = "KIND", description = "Runs a state machine of this kind, such as " +
+            "store. Default: none.")
+        private String machine;
+
+        @Option(names = "--if-absent", description = "Succeeds without a change if the log exists, and warns if " +
+            "its options differ.")
+        private boolean mayExist;
+
+        @Override
+        public Integer call() throws InterruptedException
+        {
+            final LogOptions options;
+            try
+            {
+                options = settings.applyTo(
+                    machine == null ? LogOptions.defaults() : LogOptions.defaults().withMachine(machine));
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                throw mistake(ex.getMessage());
+            }
+            final LogInfo log =
+                request(logs -> mayExist ? logs.createIfAbsent(name, options) : logs.create(name, options));
+            final List<String> unmet = LogDifferences.of(options, settings.replicas(), log.options());
+            if (!unmet.isEmpty())
+            {
+                complain("the log exists with other options, which stay: " + String.join("; ", unmet) +
+                    ". 'synod log alter' changes them, except the machine");
+            }
+            LogDifferences.ofReplicas(settings.replicas(), log).ifPresent(this::complain);
+            return print("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
+        }
+    }
+
+    @Command(name = "list", description = {
+        "Lists the logs by name, with their members.",
+        "A log is 'moving' while it gains or loses a replica. Its files are in logs/ID of each member's directory. " +
+            "Topics and stores that lack a log are reported on standard error."
+    })
+    static final class ListAll extends CatalogTool
+    {
+        @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Lists only the names that start with this.")
+        private String prefix = "";
+
+        @Option(names = "--json", description = "Prints a JSON object for each log.")
+        private boolean isJsonWanted;
+
+        @Override
+        public Integer call() throws InterruptedException
+        {
+            final Listing found = request(logs ->
+                logs.list(prefix).thenCombine(MissingParts.find(logs, prefix), Listing::new));
+            print(found.logs());
+            found.gaps().forEach(this::complain);
+            return Exit.OK;
+        }
+
+        private record Listing(List<LogInfo> logs, List<String> gaps)
+        {
+        }
+
+        private int print(final List<LogInfo> all)
+        {
+            if (isJsonWanted)
+            {
+                final JsonLines lines = new JsonLines(out());
+                all.forEach(log -> printJson(log, lines));
+                out().flush();
+                return Exit.OK;
+            }
+            if (all.isEmpty())
+            {
+                return print(prefix.isEmpty() ? "there are no named logs" : "no log's name starts with this prefix");
+            }
+            final int width = all.stream().mapToInt(log -> log.name().length()).reduce(4, Math::max);
+            final String row = "%-" + width + "s %6s  %-8s  %-9s  %-9s  %s";
+            out().println(String.format(row, "name", "id", "state", "members", "machine", "retention"));
+            all.forEach(log -> out().println(String.format(row, log.name(), log.id(), stateOf(log), membersOf(log),
+                log.options().machine().orElse("-"), LogSettings.retentionOf(log.options()))));
+            out().flush();
+            return Exit.OK;
+        }
+
+        private static void printJson(final LogInfo log, final JsonLines lines)
+        {
+            lines.print(json ->
+            {
+                json.writeStringField("name", log.name());
+                json.writeNumberField("id", log.id());
+                json.writeStringField("state", stateOf(log));
+                json.writeFieldName("members");
+                json.writeArray(log.replicas().stream().mapToInt(id -> id).toArray(), 0, log.replicas().size());
+                json.writeNumberField("replicas", log.options().replicas());
+                json.writeStringField("machine", log.options().machine().orElse(null));
+                json.writeStringField("options", log.options().toString());
+            });
+        }
+
+        private static String stateOf(final LogInfo log)
+        {
+            return log.state().name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    @Command(name = "drop", description = "Drops a log, and deletes its data on every member. This cannot be undone.")
+    static final class Drop extends CatalogTool
+    {
+        @Parameters(paramLabel = "NAME", converter = LogNameOption.class, description = "The log's name.")
+        private String name;
+
+        @Override
+        public Integer call() throws InterruptedException
+        {
+            request(logs -> logs.find(name).thenCompose(found -> logs.drop(name).thenApply(dropped -> found)))
+                .filter(log -> !TopicLogs.isUnused(log)).flatMap(MissingParts::afterDropOf)
+                .ifPresent(consequence -> complain("warning: " + consequence));
+            return print("dropped " + name);
+        }
+    }
+
+    private static String membersOf(final LogInfo log)
+    {
+        return log.replicas().stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+}

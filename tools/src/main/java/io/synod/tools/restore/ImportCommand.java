@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.restore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.NamedLogs;
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.ClusterAdmin;
+import io.synod.protocol.ConfigException;
+import io.synod.tools.backup.BackupCommand;
+import io.synod.tools.backup.BackupSet;
+import io.synod.tools.backup.StoredBackup;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.LogsTool;
+import io.synod.tools.cli.Mistakes;
+import io.synod.transport.client.LogStatus;
+
+/** The base of the commands that restore a part of a backup into a running cluster. */
+@Command(footer = {
+    "",
+    "Rights: administer, append and read, for the names that start with the new name. After a failure, the command " +
+        "can be repeated.",
+    "",
+    "Exit codes: 0 success; 1 the name is in use, the backup is damaged, or a member cannot restore it; 2 usage " +
+        "error or a missing right; 3 the cluster does not respond."
+})
+abstract class ImportCommand extends LogsTool
+{
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+
+    @Parameters(index = "0", paramLabel = "BACKUP", description = "A backup with named logs, from 'synod backup'.")
+    private Path path;
+
+    @Option(names = "--as", paramLabel = "NAME", description = "The new name. Default: the original name, which " +
+        "must have been dropped.")
+    private String newName;
+
+    @Option(names = "--retain-all", description = "Removes the limits of retention, which would otherwise delete " +
+        "old records from the restored copy.")
+    private boolean isAllRetained;
+
+    @Option(names = "--rate", paramLabel = "SIZE", converter = BackupCommand.RateOption.class, description = "Limits " +
+        "the bytes uploaded per second, for example 500k or 1g. A number without a unit is MiB. Default: 32m.")
+    private long rate = 32L << 20;
+
+    /** Verifies the logs to restore. */
+    abstract List<LogCopy> select(StoredBackup backup) throws IOException;
+
+    /** Restores the logs, and prints the result. */
+    abstract void restore(LogImport steps, List<LogCopy> copies) throws IOException, InterruptedException;
+
+    @Override
+    public final int run(final NamedLogs logs) throws InterruptedException
+    {
+        try
+        {
+            final StoredBackup backup = StoredBackup.open(path);
+            if (backup.set().namedLogs().isEmpty())
+            {
+                throw new ConfigException(path + " has no named logs: specify the whole directory or stream that " +
+                    "'synod backup' wrote. The main log can be restored only into a new cluster, with 'synod restore'");
+            }
+            final List<LogCopy> copies =
+                select(backup).stream().map(copy -> isAllRetained ? copy.retainingAll() : copy).toList();
+            backup.set().problems().forEach(problem -> complain("warning: in this backup, " + problem));
+            checkDisks(copies);
+            restore(new LogImport(this, logs, rate), copies);
+            if (copies.stream().anyMatch(LogCopy::expires))
+            {
+                complain("warning: records keep their times, so retention deletes those that are older than its age " +
+                    "limit. To keep them, restore with --retain-all");
+            }
+            return Exit.OK;
+        }
+        catch (final IOException ex)
+        {
+            return complain("not restored: " + Mistakes.describe(ex));
+        }
+    }
+
+    final String newNameOr(final String original)
+    {
+        return newName == null ? original : newName;
+    }
+
+    /** Returns a log of the backup, or fails with the reason for its absence. */
+    final BackupSet.Log find(final StoredBackup backup, final String name)
+    {
+        final Optional<BackupSet.Missing> missing =
+            backup.set().missing().stream().filter(log -> log.name().equals(name)).findFirst();
+        return backup.set().namedLogs().stream().filter(log -> log.name().equals(name)).findFirst().orElseThrow(() ->
+            new ConfigException(path + " has no log '" + name + "'" + missing.map(log -> ", because it could not be " +
+            "copied (" + log.reason() + "): use another backup").orElse(": check the name; for a topic, use " +
+            "'synod topic restore'")));
+    }
+
+    /** An upload that fills a disk would stop the other logs. Members check again before they write their replicas. */
+    private void checkDisks(final List<LogCopy> copies) throws IOException, InterruptedException
+    {
+        final List<ClusterAdmin.Answer> members = client().admin().status(STATUS_TIMEOUT);
+        final long needed = neededBytes(copies, members.size());
+        for (final ClusterAdmin.Answer member : members)
+        {
+            final LogStatus disk = member.status() == null ? null : member.status().log;
+            if (disk != null && disk.freeBytes() != LogStatus.UNKNOWN && disk.freeBytes() < needed)
+            {
+                throw new IOException("member " + member.address().memberId() + " has " +
+                    StatusWords.bytes(disk.freeBytes()) + " of free disk space, and the restore needs about " +
+                    StatusWords.bytes(needed) + " on each member: free some space, and repeat the command");
+            }
+        }
+    }
+
+    /**
+     * Estimates a member's need: an even share of the replicas, or the largest log if that is more, plus one upload.
+     */
+    private static long neededBytes(final List<LogCopy> copies, final int members)
+    {
+        final long largest = copies.stream().mapToLong(copy -> copy.summary().length()).max().orElse(0);
+        final long all = copies.stream()
+            .mapToLong(copy -> copy.summary().length() * Math.min(copy.options().replicas(), members)).sum();
+        return Math.max(largest, all / Math.max(1, members)) + largest;
+    }
+}

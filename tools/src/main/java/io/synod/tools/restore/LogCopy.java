@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.restore;
+
+import java.io.IOException;
+import java.util.List;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.backup.BackupInput;
+import io.synod.backup.BackupSummary;
+import io.synod.backup.Restore;
+import io.synod.catalog.ImportSource;
+import io.synod.catalog.LogNames;
+import io.synod.messaging.Messaging;
+import io.synod.messaging.TargetCopies;
+import io.synod.protocol.ConfigException;
+import io.synod.tools.backup.BackupSet;
+import io.synod.tools.backup.StoredBackup;
+import io.synod.topics.format.TopicLogs;
+
+/**
+ * A verified log of a backup, and the log that it is to become in a running cluster.
+ *
+ * @param through the last command to restore; 0 for none.
+ */
+record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary summary, long through)
+{
+    private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - ImportSource.SUFFIX.length();
+    /** A log with a state machine and no retention would be truncated at its snapshots. */
+    private static final long EVERYTHING = 1L << 60;
+
+    /** Checks the new name, that the log can run next to its original, and every byte of its backup. */
+    static LogCopy of(final StoredBackup backup, final BackupSet.Log log, final String name) throws IOException
+    {
+        if (LogNames.check(name).length() > MAX_NAME_LENGTH)
+        {
+            throw new ConfigException(
+                "the name of a restored log can have at most " + MAX_NAME_LENGTH + " characters: use a shorter --as");
+        }
+        if (Messaging.hasOutbox(log.options()))
+        {
+            throw new ConfigException("the log '" + log.name() + "' exchanges messages with other logs, as " +
+                "partitioned stores and atomic appenders do, so a copy would send them to the live logs: restore the " +
+                "backup into a separate cluster with 'synod restore', and read the data there");
+        }
+        final BackupSummary summary = backup.verify(log);
+        final LogOptions options = name.equals(log.name()) ? log.options() : TargetCopies.detached(log.options());
+        return new LogCopy(name, options, backup.input(log), summary, Math.min(log.through(), summary.lastSequence()));
+    }
+
+    /** Describes a log of a backup as the catalog did, without its replicas. */
+    static LogInfo infoOf(final BackupSet.Log log)
+    {
+        return new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE);
+    }
+
+    /** Ends the copy at an earlier command, unless the argument is {@link Restore#ALL}. */
+    LogCopy endingAt(final long sequence)
+    {
+        if (sequence == Restore.ALL)
+        {
+            return this;
+        }
+        if (sequence < summary.lowestThrough() || sequence > through)
+        {
+            throw new ConfigException(through == 0 ? "--through cannot be used, because this log has no commands" :
+                "--through " + sequence + " must be from " + summary.lowestThrough() + " to " + through +
+                ": this backup can be restored only up to a command in that range");
+        }
+        return new LogCopy(name, options, input, summary, sequence);
+    }
+
+    LogCopy with(final LogOptions newOptions)
+    {
+        return new LogCopy(name, newOptions, input, summary, through);
+    }
+
+    /** Whether retention may delete restored commands although nothing is appended. */
+    boolean expires()
+    {
+        return expires(options);
+    }
+
+    static boolean expires(final LogOptions options)
+    {
+        return options.retentionAge().isPresent() && !holdsGroups(options);
+    }
+
+    LogCopy retainingAll()
+    {
+        return with(retainingAll(options));
+    }
+
+    /** Removes the limits of retention. Old offsets of consumer groups are of no use, so their log keeps its limit. */
+    static LogOptions retainingAll(final LogOptions options)
+    {
+        final LogOptions unlimited = options.withoutRetentionAge().withoutRetentionMaxBytes().withoutRetentionBytes();
+        return holdsGroups(options) ? options :
+            options.machine().isPresent() ? unlimited.withRetentionBytes(EVERYTHING) : unlimited;
+    }
+
+    private static boolean holdsGroups(final LogOptions options)
+    {
+        return options.machine().filter(TopicLogs.GROUPS_KIND::equals).isPresent();
+    }
+}

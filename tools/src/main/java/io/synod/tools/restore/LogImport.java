@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.restore;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.backup.BackupInput;
+import io.synod.backup.Restore;
+import io.synod.backup.SyntheticBackup;
+import io.synod.catalog.ImportSource;
+import io.synod.failure.Reason;
+import io.synod.tools.cli.LogsTool;
+
+/**
+ * The steps that restore one log into a running cluster; see {@link ImportSource}. The log forms with all of its
+ * commands or not at all, so an interrupted restore leaves only its upload.
+ */
+record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
+{
+    /** The members get the command's timeout, plus the time that the backup takes at this rate. */
+    private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
+
+    /** Restores a log whose name is free. */
+    void restore(final LogCopy copy) throws IOException, InterruptedException
+    {
+        final Optional<LogInfo> existing = awaitCreation(copy);
+        final Optional<LogInfo> leftover = tool.await(logs.find(ImportSource.uploadName(copy.name())));
+        if (leftover.filter(ImportSource::isUpload).isPresent())
+        {
+            dropLeftover(leftover.get());
+        }
+        if (existing.isPresent())
+        {
+            throw new SynodException(Reason.LOG_EXISTS,
+                "the log '" + copy.name() + "' exists already: choose another name with --as, or drop it first");
+        }
+        restore(copy, ImportSource.uploadOptions(copy.options()));
+    }
+
+    /** Creates the upload, restores the log from it, and drops it. */
+    void restore(final LogCopy copy, final LogOptions uploadOptions) throws IOException, InterruptedException
+    {
+        final LogInfo upload = createUpload(copy, uploadOptions);
+        try
+        {
+            restoreFrom(upload, copy);
+        }
+        finally
+        {
+            cleanUp(upload);
+        }
+    }
+
+    /** Looks up the log. If an interrupted restore has left it to the members, waits until they succeed or fail. */
+    Optional<LogInfo> awaitCreation(final LogCopy copy) throws InterruptedException
+    {
+        final Optional<LogInfo> found = tool.await(logs.find(copy.name()));
+        if (found.filter(log -> log.state() == LogInfo.State.CREATING).isEmpty())
+        {
+            return found;
+        }
+        tool.complain("waiting for the log '" + copy.name() + "', which is being created");
+        awaitMembers(logs.logAsync(copy.name()).handle((log, ex) -> copy), copy);
+        return tool.await(logs.find(copy.name()));
+    }
+
+    LogInfo createUpload(final LogCopy copy, final LogOptions options) throws InterruptedException
+    {
+        return tool.await(logs.create(ImportSource.uploadName(copy.name()), options));
+    }
+
+    /** Fills an empty upload, creates the log, and checks its end. */
+    void restoreFrom(final LogInfo upload, final LogCopy copy) throws IOException, InterruptedException
+    {
+        final OrderedLog log = tool.await(logs.logAsync(upload.name()));
+        if (log.logId() != upload.id())
+        {
+            throw new IOException("another command is restoring the log '" + copy.name() + "'");
+        }
+        final ImportSource source = copy.through() == 0 ?
+            new ImportSource(upload.id(), sendEmpty(copy, log), Restore.ALL) :
+            new ImportSource(upload.id(), send(copy.input(), log), copy.through());
+        awaitMembers(logs.create(copy.name(), source.addTo(copy.options())), copy);
+        final long last = tool.await(logs.logAsync(copy.name()).thenCompose(OrderedLog::endSequence)) - 1;
+        // Clients and state machines may have appended already.
+        if (last < copy.through())
+        {
+            throw new IOException("the log '" + copy.name() + "' ends at sequence " + last + ", not at " +
+                copy.through() + ": drop it, and repeat the command");
+        }
+    }
+
+    private long send(final BackupInput input, final OrderedLog upload) throws IOException, InterruptedException
+    {
+        return LogUpload.send(input, upload, bytesPerSecond, tool.timeoutNs());
+    }
+
+    /**
+     * Uploads a log that is restored without commands. If its file has commands after the cut, an empty backup is sent
+     * instead, because a file cannot be restored to a point before its first command.
+     */
+    private long sendEmpty(final LogCopy copy, final OrderedLog upload) throws IOException, InterruptedException
+    {
+        if (copy.summary().lastSequence() == 0)
+        {
+            return send(copy.input(), upload);
+        }
+        final Path file = Files.createTempFile("synod-", ".synod");
+        try
+        {
+            SyntheticBackup.write(file, copy.summary().head().writtenMs(), List.of());
+            return send(BackupInput.of(file), upload);
+        }
+        finally
+        {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private void awaitMembers(final CompletableFuture<?> creation, final LogCopy copy) throws InterruptedException
+    {
+        final long extraNs = TimeUnit.SECONDS.toNanos(copy.summary().length() / SLOWEST_BYTES_PER_SECOND);
+        creation.handle((result, ex) -> copy).completeOnTimeout(copy, extraNs, TimeUnit.NANOSECONDS).join();
+        tool.await(creation);
+    }
+
+    void dropLeftover(final LogInfo log) throws InterruptedException
+    {
+        drop(log);
+        tool.complain("dropped the log '" + log.name() + "' of an interrupted restore");
+    }
+
+    /** Drops a temporary log, or says how to. */
+    void cleanUp(final LogInfo log) throws InterruptedException
+    {
+        try
+        {
+            drop(log);
+        }
+        catch (final SynodException ex)
+        {
+            tool.complain("warning: the temporary log '" + log.name() + "' remains (" + ex.getMessage() +
+                "): run 'synod log drop " + log.name() + "'");
+        }
+    }
+
+    /** Drops a log, but not one that another command has since created under its name. */
+    void drop(final LogInfo log) throws InterruptedException
+    {
+        if (tool.await(logs.find(log.name())).filter(found -> found.id() == log.id()).isPresent())
+        {
+            tool.await(logs.drop(log.name()));
+        }
+    }
+}

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.restore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.backup.BackupDamage;
+import io.synod.backup.BackupSummary;
+import io.synod.backup.Restore;
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.NodeConfig;
+import io.synod.tools.backup.BackupSet;
+import io.synod.tools.backup.BackupWords;
+import io.synod.tools.backup.RestorePoints;
+import io.synod.tools.backup.StoredBackup;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.Mistakes;
+import io.synod.tools.cli.ToolCommand;
+import io.synod.tools.cluster.MemberSettings;
+import io.synod.tools.cluster.ServerOptions;
+
+/** Makes the directory of a new member from a backup. */
+@Command(
+    name = "restore",
+    description = {
+        "Creates the data directory for one member of a new cluster from a backup.",
+        "Run it once for each member, with the same FILE and --through. Then start all members with 'synod node' and " +
+            "the same options. The new cluster can have a different name and a different set of members. Stop all " +
+            "members of the old cluster first."
+    },
+    footer = {
+        "",
+        "Example, for the first of three members:",
+        "  M=0=10.0.0.1:20110,1=10.0.0.2:20110,2=10.0.0.3:20110",
+        "  synod restore monday.synod --id 0 --dir data/0 --members $M",
+        "For the packaged service, with an empty /var/lib/synod/data:",
+        "  runuser -u synod -- synod restore FILE --config /etc/synod/synod.properties",
+        "",
+        "Exit codes: 0 the directory was restored; 1 the backup is damaged, or a file cannot be read or written; 2 " +
+            "usage error, or the directory is not empty; 5 the backup is incomplete; 127 the disk failed."
+    })
+public final class RestoreCommand extends ToolCommand implements Callable<Integer>
+{
+    private static final String READERS = "Everything acknowledged after the backup is lost. Offsets in the cluster " +
+        "go back too, so consumers receive again what they processed after the backup. A reader whose position is " +
+        "stored elsewhere stops with an error if it has read lost commands.";
+
+    /** The most logs that a warning names. */
+    private static final int LISTED = 10;
+
+    @Parameters(paramLabel = "FILE", description = "The backup.")
+    private Path file;
+
+    @Option(names = "--check", description = "Only verifies FILE, and lists its logs and what it lacks.")
+    private boolean isOnlyChecked;
+
+    @Option(
+        names = "--through",
+        paramLabel = "[NAME=]SEQUENCE",
+        converter = RestorePoints.Converter.class,
+        description = "Restores the main log, or the named log NAME, up to and including this sequence number. Can " +
+            "be repeated. Use the same values for all members. Default: the last command in the backup.")
+    private List<RestorePoints.Point> points = new ArrayList<>();
+
+    @Option(names = "--allow-incomplete", description = "Restores a backup that lacks logs or a consistent cut.")
+    private boolean isIncompleteAllowed;
+
+    @Option(names = "--retain-all", description = "Removes the limits of named logs that have a retention age, which " +
+        "would delete old records as soon as the members start. Use it for all members or for none.")
+    private boolean isAllRetained;
+
+    @Mixin
+    private MemberSettings settings = new MemberSettings();
+
+    @Override
+    public Integer call()
+    {
+        try
+        {
+            final StoredBackup backup = StoredBackup.open(file);
+            warnOfUnusedOptions();
+            return isOnlyChecked ? check(backup) : restore(backup);
+        }
+        catch (final BackupDamage damage)
+        {
+            return complain(damage.getMessage());
+        }
+        catch (final IOException failed)
+        {
+            return complain("not restored: " + Mistakes.describe(failed));
+        }
+        finally
+        {
+            out().flush();
+        }
+    }
+
+    private void warnOfUnusedOptions()
+    {
+        final List<String> unused = commandLine().getParseResult().matchedOptions().stream()
+            .map(option -> option.longestName()).filter(option -> !"--check".equals(option)).distinct().toList();
+        if (isOnlyChecked && !unused.isEmpty())
+        {
+            complain("--check only reads the backup, and does not use " + String.join(", ", unused));
+        }
+    }
+
+    private NodeConfig config()
+    {
+        return ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
+    }
+
+    private int check(final StoredBackup backup) throws IOException
+    {
+        final BackupSet set = backup.set();
+        if (backup.isSingleLog())
+        {
+            out().println(file + " is sound: " + BackupWords.describe(backup.verify(set.logs().get(0))));
+            return Exit.OK;
+        }
+        out().println(file + (set.isComplete() ? " is sound: " : " is undamaged, but incomplete: ") +
+            set.describe(backup.verify()));
+        final RestorePoints ranges = new RestorePoints(backup);
+        for (final BackupSet.Log log : set.logs().stream().sorted(Comparator.comparing(BackupSet.Log::name)).toList())
+        {
+            out().println("  " + log.name() + ": " + ranges.describe(log));
+        }
+        set.problems().forEach(out()::println);
+        return set.isComplete() ? Exit.OK : Exit.INCOMPLETE;
+    }
+
+    private int restore(final StoredBackup backup) throws IOException
+    {
+        final BackupSet set = backup.set();
+        set.problems().forEach(problem -> complain("warning: " + problem));
+        if (!set.isComplete() && !isIncompleteAllowed)
+        {
+            return complain("not restored: " + file + " is incomplete. Use another backup, or add " +
+                "--allow-incomplete to restore what it has", Exit.INCOMPLETE);
+        }
+        final NodeConfig config = config();
+        final List<BackupSet.Log> shortened = new RestorePoints(backup).shorten(points);
+        if (backup.isSingleLog())
+        {
+            restoreSingleLog(config, shortened.isEmpty() ? Restore.ALL : shortened.get(0).through());
+        }
+        else
+        {
+            out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
+                StatusWords.number(SetRestore.restore(backup, shortened, isAllRetained, config)) +
+                " of the named logs");
+            warnOfExpiry(set);
+            shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
+            BackupWords.gapsIn(set).forEach(gap -> complain("warning: " + gap));
+            out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
+        }
+        out().println(READERS);
+        return Exit.OK;
+    }
+
+    private void warnOfExpiry(final BackupSet set)
+    {
+        final List<String> expiring = set.namedLogs().stream().filter(log -> LogCopy.expires(log.options()))
+            .map(BackupSet.Log::name).sorted().toList();
+        if (!expiring.isEmpty() && !isAllRetained)
+        {
+            complain("warning: records keep their times, so the members delete those that have expired in " +
+                String.join(", ", expiring.subList(0, Math.min(LISTED, expiring.size()))) +
+                (expiring.size() > LISTED ? " and " + StatusWords.number(expiring.size() - LISTED) + " more" : "") +
+                ". To keep them, restore with --retain-all into an empty directory");
+        }
+    }
+
+    private void restoreSingleLog(final NodeConfig config, final long through) throws IOException
+    {
+        final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
+        out().println(config.dataDirectory() + " has all commands up to " +
+            StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());
+        out().println("Restore every member in this way before you start the first one.");
+    }
+}

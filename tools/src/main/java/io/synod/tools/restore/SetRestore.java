@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.restore;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.synod.LogOptions;
+import io.synod.backup.BackupInput;
+import io.synod.backup.Restore;
+import io.synod.backup.SyntheticBackup;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.RestoredCatalog;
+import io.synod.logs.LogDirectories;
+import io.synod.logs.LogPlan;
+import io.synod.logs.NamedConfig;
+import io.synod.node.NodeConfig;
+import io.synod.protocol.MemberSet;
+import io.synod.tools.backup.BackupSet;
+import io.synod.tools.backup.StoredBackup;
+
+/** Creates the data directory of one new member from a {@link BackupSet}. */
+final class SetRestore
+{
+    private final StoredBackup from;
+    private final BackupSet set;
+    private final Map<Integer, Long> ends;
+    private final boolean keepsExpired;
+    private final NodeConfig config;
+    private final LogDirectories directories;
+    private final Path synthetic;
+    private int replicas;
+
+    private SetRestore(
+        final StoredBackup from,
+        final List<BackupSet.Log> shortened,
+        final boolean keepsExpired,
+        final NodeConfig config,
+        final Path synthetic)
+    {
+        this.keepsExpired = keepsExpired;
+        this.from = from;
+        set = from.set();
+        ends = shortened.stream().collect(Collectors.toMap(BackupSet.Log::id, BackupSet.Log::through));
+        this.config = config;
+        this.synthetic = synthetic;
+        directories = new LogDirectories(config.dataDirectory());
+    }
+
+    /**
+     * Verifies the whole set before it writes anything. Returns the number of named logs that this member hosts.
+     *
+     * @param shortened    the logs that end earlier than in the backup.
+     * @param keepsExpired whether the logs that have a retention age lose their limits.
+     */
+    static int restore(
+        final StoredBackup from,
+        final List<BackupSet.Log> shortened,
+        final boolean keepsExpired,
+        final NodeConfig config)
+        throws IOException
+    {
+        from.verify();
+        final Path synthetic = Files.createTempFile("synod-", ".synod");
+        try
+        {
+            final SetRestore restore = new SetRestore(from, shortened, keepsExpired, config, synthetic);
+            // Even an empty log 0 is restored: members then refuse to form a cluster from different backups.
+            final BackupSet.Log main = from.set().hasMainLog() ? from.set().logs().get(0) : null;
+            final long through = main == null ? 0 : restore.endOf(main);
+            Restore.restore(through == 0 ? restore.synthesize(List.of()) : from.input(main),
+                config.dataDirectory(), config.journalConfig(), through == 0 ? Restore.ALL : through,
+                restore::restoreNamedLogs);
+            return restore.replicas;
+        }
+        finally
+        {
+            Files.deleteIfExists(synthetic);
+        }
+    }
+
+    private long endOf(final BackupSet.Log log)
+    {
+        return ends.getOrDefault(log.id(), log.through());
+    }
+
+    private BackupInput synthesize(final List<byte[]> commands) throws IOException
+    {
+        SyntheticBackup.write(synthetic, set.writtenMs(), commands);
+        return BackupInput.of(synthetic);
+    }
+
+    private void restoreNamedLogs() throws IOException
+    {
+        final long members = config.members().members();
+        final RestoredCatalog catalog = new RestoredCatalog(members);
+        for (final BackupSet.Log log : set.namedLogs())
+        {
+            final LogOptions options =
+                keepsExpired && LogCopy.expires(log.options()) ? LogCopy.retainingAll(log.options()) : log.options();
+            final long founders = catalog.add(log.id(), log.name(), options);
+            final LogPlan plan = new LogPlan(log.id(), log.name(), founders, false, options);
+            if (MemberSet.contains(founders, config.memberId()))
+            {
+                final boolean isEmpty = endOf(log) == 0;
+                restoreReplica(
+                    isEmpty ? synthesize(List.of()) : from.input(log), plan, isEmpty ? Restore.ALL : endOf(log));
+                replicas++;
+            }
+        }
+        restoreReplica(synthesize(catalog.commands()),
+            new LogPlan(Catalog.ID, Catalog.NAME, members, false, new Catalog().entry(Catalog.ID).options()),
+            Restore.ALL);
+    }
+
+    private void restoreReplica(final BackupInput file, final LogPlan plan, final long through) throws IOException
+    {
+        Restore.restore(file, directories.of(plan.id()),
+            NamedConfig.journal(config.journalConfig(), config.limits(), plan.id()), through, () -> {});
+        directories.write(plan);
+    }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.restore;
+
+import java.io.IOException;
+import java.util.List;
+
+import io.synod.Consistency;
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.LogPosition;
+import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.catalog.ImportSource;
+import io.synod.failure.Reason;
+import io.synod.store.KeyRange;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+import io.synod.tools.cli.LogsTool;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+
+/**
+ * Restores a topic into a running cluster. No client can open or complete a topic without its partition 0, so that is
+ * restored last. Its upload is created first, and keeps clients from creating the topic meanwhile. The upload's id
+ * becomes the topic's id, by which a repeated command recognizes the logs of an interrupted one.
+ */
+final class TopicImport
+{
+    /** Marks an upload as the remains of a topic, which 'synod topic drop' deletes. No topic has this id. */
+    private static final int NO_TOPIC = 0;
+    private static final int OFFSETS_PER_COMMIT = 16;
+
+    private final LogImport steps;
+    private final LogsTool tool;
+    private final NamedLogs logs;
+    private final TopicParts original;
+    private final TopicLogs names;
+
+    TopicImport(final LogImport steps, final TopicParts original, final TopicLogs names)
+    {
+        this.steps = steps;
+        this.original = original;
+        this.names = names;
+        tool = steps.tool();
+        logs = steps.logs();
+    }
+
+    /** Takes the partitions in their order, followed by the log of the groups. */
+    void restore(final List<LogCopy> copies) throws IOException, InterruptedException
+    {
+        final LogCopy first = copies.get(0);
+        steps.awaitCreation(first);
+        dropLeftovers();
+        refuseIfNamesAreTaken(copies);
+        final LogInfo marker = steps.createUpload(first, uploadOptions(first));
+        try
+        {
+            for (final LogCopy copy : copies.subList(1, copies.size()))
+            {
+                steps.restore(inTopic(copy, marker), uploadOptions(copy));
+            }
+            rewriteGroups();
+            requireAllButFirst(marker, copies.size() - 1);
+            steps.restoreFrom(marker, inTopic(first, marker));
+        }
+        catch (final IOException | SynodException ex)
+        {
+            undo(marker);
+            throw ex;
+        }
+        steps.cleanUp(marker);
+    }
+
+    private static LogOptions uploadOptions(final LogCopy copy)
+    {
+        return TopicLogs.withTopicId(ImportSource.uploadOptions(copy.options()), NO_TOPIC);
+    }
+
+    private static LogCopy inTopic(final LogCopy copy, final LogInfo marker)
+    {
+        return copy.with(TopicLogs.withTopicId(copy.options(), marker.id()));
+    }
+
+    private List<LogInfo> list() throws InterruptedException
+    {
+        return tool.await(logs.list(names.prefix())).stream()
+            .filter(log -> log.name().indexOf('/', names.prefix().length()) < 0).toList();
+    }
+
+    private List<LogInfo> partsOf(final LogInfo marker) throws InterruptedException
+    {
+        return list().stream()
+            .filter(log -> names.isOther(log) && TopicLogs.topicIdOf(log).equals(Integer.toString(marker.id())))
+            .toList();
+    }
+
+    private void dropLeftovers() throws InterruptedException
+    {
+        for (final LogInfo upload : list().stream().filter(ImportSource::isUpload).toList())
+        {
+            steps.dropLeftover(upload);
+            dropIncomplete(upload);
+        }
+    }
+
+    /** Call this after the marker was dropped: partition 0 then exists already, or will never form. */
+    private void dropIncomplete(final LogInfo marker) throws InterruptedException
+    {
+        final List<LogInfo> parts = partsOf(marker);
+        if (parts.stream().noneMatch(log -> log.name().equals(names.partition(0))))
+        {
+            for (final LogInfo part : parts)
+            {
+                steps.drop(part);
+            }
+        }
+    }
+
+    private void undo(final LogInfo marker) throws InterruptedException
+    {
+        try
+        {
+            steps.drop(marker);
+            dropIncomplete(marker);
+            if (partsOf(marker).isEmpty())
+            {
+                return;
+            }
+        }
+        catch (final SynodException ex)
+        {
+            tool.complain("warning: the restored logs cannot be dropped: " + ex.getMessage());
+        }
+        tool.complain("warning: logs of the topic '" + names.topic() + "' may remain: run 'synod topic drop " +
+            names.topic() + "' before you repeat the command");
+    }
+
+    private void refuseIfNamesAreTaken(final List<LogCopy> copies) throws InterruptedException
+    {
+        final List<LogInfo> existing = list();
+        if (!new TopicParts(names, existing).isAbsent())
+        {
+            throw new SynodException(Reason.LOG_EXISTS, "the topic '" + names.topic() + "' exists already, or a part " +
+                "of it: choose another name with --as, or run 'synod topic drop " + names.topic() + "' first");
+        }
+        for (final LogInfo log : existing)
+        {
+            if (copies.stream().anyMatch(copy -> copy.name().equals(log.name())))
+            {
+                throw new SynodException(Reason.LOG_EXISTS, "the topic '" + names.topic() + "' needs the name of " +
+                    "the log '" + log.name() + "': drop that log, or choose another name with --as");
+            }
+        }
+    }
+
+    private void requireAllButFirst(final LogInfo marker, final int count) throws IOException, InterruptedException
+    {
+        if (partsOf(marker).size() != count)
+        {
+            throw new IOException("another command has changed the topic '" + names.topic() + "' during the restore");
+        }
+    }
+
+    /** Removes the consumers of the original topic, and lets the offsets fit the new logs. */
+    private void rewriteGroups() throws InterruptedException
+    {
+        try (Store store = Store.on(tool.await(logs.logAsync(names.groups()))))
+        {
+            tool.await(store.commit(
+                Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)), Op.delete(KeyRange.prefix(GroupKeys.HOLDS)))));
+            final List<Op> puts = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE)).offsets().stream()
+                .map(this::rewritten).toList();
+            for (int from = 0; from < puts.size(); from += OFFSETS_PER_COMMIT)
+            {
+                tool.await(store.commit(Txn.of(
+                    puts.subList(from, Math.min(puts.size(), from + OFFSETS_PER_COMMIT)).toArray(Op[]::new))));
+            }
+        }
+    }
+
+    /** The topic may have gained partitions during the backup. The copy lacks them, and may gain others. */
+    private Op rewritten(final StoredGroups.Entry entry)
+    {
+        final GroupKeys keys = entry.keys();
+        final int partition = entry.partition();
+        return partition < original.partitions() ?
+            keys.putOffset(partition, moved(entry.offset(), original.partition(partition).orElseThrow().id())) :
+            Txn.of(Op.delete(keys.offset(partition)), Op.delete(keys.position(partition)));
+    }
+
+    /**
+     * Partition 0 has no id yet, so the new offsets name no log; consumers still check their time. An offset that did
+     * not fit the original partition must not fit the copy either.
+     */
+    static GroupOffset moved(final GroupOffset offset, final int originalLogId)
+    {
+        return new GroupOffset(offset.isForeignTo(originalLogId) ? GroupOffset.LOST_LOG : LogPosition.UNKNOWN_LOG,
+            offset.sequence(), offset.timeNs(), offset.mayBeAhead());
+    }
+}

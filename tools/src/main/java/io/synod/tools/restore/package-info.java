@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Rebuilds a cluster, a log or a topic from a backup or from surviving data directories.
+ *
+ * <pre>
+ *   RestoreCommand --&gt; SetRestore                               into a new data directory
+ *   LogRestoreCommand, TopicRestoreCommand --&gt; LogImport        into a running cluster
+ *   RecoverCommand --&gt; SurvivingLogs                            after the loss of a majority
+ * </pre>
+ *
+ * May import: tools.backup, tools.cluster, tools.cli, and the modules below tools.
+ */
+@Internal
+package io.synod.tools.restore;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import io.synod.SynodException;
+import io.synod.diagnosis.Diagnosis;
+import io.synod.diagnosis.LinkWords;
+import io.synod.diagnosis.NamedLogsView;
+import io.synod.diagnosis.Probes;
+import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.Symptom;
+import io.synod.diagnosis.ZoneDiagnosis;
+import io.synod.node.ClientConfig;
+import io.synod.node.ClusterAdmin;
+import io.synod.node.ClusterAdmin.Answer;
+import io.synod.node.ClusterAdmin.Reach;
+import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.ToolCommand;
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.AlarmKind;
+import io.synod.transport.keys.KeyFile;
+
+/** Prints what is wrong with a cluster, what it means and what to do. */
+@Command(
+    name = "doctor",
+    description = {
+        "Reports what is wrong with a cluster, what it means and what to do.",
+        "It polls the members twice, and detects a missing leader, lagging members, broken links, key files that " +
+            "differ, disks that are stalled or will be full within 12 hours, damaged or full journals, failing " +
+            "snapshots, named logs that lack a leader or a replica, logs that would not survive the loss of a zone, " +
+            "and topics and stores that lack a log."
+    },
+    footer = {"", "Exit codes: 0 healthy; 1 a problem was found; 2 usage error; 3 no member is reachable."})
+public final class DoctorCommand extends ToolCommand implements Callable<Integer>
+{
+    static final String MEANS = "   means  ";
+    static final String REMEDY = "   do     ";
+
+    private static final long CATALOG_WAIT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long SHORT_CATALOG_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = TimeOption.Milliseconds.class,
+        description = "How long to wait for responses, such as 10s. A number without a unit is milliseconds. " +
+            "Default: 1s.")
+    private long timeoutNs = TimeUnit.SECONDS.toNanos(1);
+
+    @Option(
+        names = "--pause",
+        paramLabel = "TIME",
+        converter = TimeOption.Milliseconds.class,
+        description = "Time between the two polls. A number without a unit is milliseconds. Default: 1s.")
+    private long pauseNs = TimeUnit.SECONDS.toNanos(1);
+
+    @Option(names = "--ignore-zones", description = "Does not report logs that would not survive the loss of a zone.")
+    private boolean areZonesIgnored;
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        final List<Answer> before;
+        final ClientConfig present;
+        // Use a new client for each poll: the media driver would drop one that is idle during a long pause.
+        try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
+        {
+            before = admin.status(Duration.ofNanos(timeoutNs));
+            present = admin.config();
+        }
+        TimeUnit.NANOSECONDS.sleep(pauseNs);
+        final List<Answer> now;
+        try (ClusterAdmin admin = ClusterAdmin.connect(present))
+        {
+            now = admin.status(Duration.ofNanos(timeoutNs));
+        }
+        final PrintWriter out = out();
+        final Silence silence = new Silence(now.stream().map(Answer::address).toList(),
+            Probes.ask(present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs));
+        final int exitCode = tell(before, now, silence, present, out);
+        if (silence.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
+        {
+            StatusWords.tellOfKeys(present.transport().keys(), now, out);
+        }
+        LinkWords.print(out, now);
+        out.flush();
+        return exitCode;
+    }
+
+    private int tell(
+        final List<Answer> before, final List<Answer> now, final Silence silence, final ClientConfig config,
+        final PrintWriter out) throws InterruptedException
+    {
+        final Probes probes = silence.probes();
+        if (now.stream().allMatch(answer -> answer.reach() == Reach.NOBODY) && !probes.areAnyAnswered())
+        {
+            out.println("no member is reachable from here:");
+            now.forEach(answer -> out.println("  member " + answer.address().memberId() + " at " +
+                answer.address().endpoint()));
+            out.println(silence.causeOr(
+                "Possible causes: no member is running, --members has wrong addresses, UDP is blocked, the " +
+                "members do not accept this command's credentials, or all of them are stalled by their disks."));
+            return Exit.UNREACHABLE;
+        }
+        final List<Symptom> symptoms = new ArrayList<>(Diagnosis.of(before, now, probes));
+        if (areZonesIgnored)
+        {
+            symptoms.removeAll(ZoneDiagnosis.of(now));
+        }
+        if (new NamedLogsView(now).isEnabled() && StatusWords.leader(now) != null)
+        {
+            symptoms.addAll(findMissingParts(config, symptoms.isEmpty()));
+        }
+        if (symptoms.isEmpty())
+        {
+            final Answer leader = StatusWords.leader(now);
+            out.println("healthy: all " + now.size() + " members answer and hear each other, member " +
+                leader.address().memberId() + " leads with ballot " +
+                StatusWords.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
+                StatusWords.number(StatusWords.decidedSequence(before)));
+            final NamedLogsView named = new NamedLogsView(now);
+            if (named.isEnabled())
+            {
+                out.println("named logs: " + named.totals());
+            }
+            if (!areZonesIgnored && !ZoneDiagnosis.zones(now).isEmpty())
+            {
+                out.println("zones: every log survives the loss of any one zone (" + ZoneDiagnosis.layout(now) + ")");
+            }
+            tellErrors(now, out);
+            return Exit.OK;
+        }
+        print(symptoms, out);
+        tellErrors(now, out);
+        return Exit.FINDING;
+    }
+
+    /** Reports only gaps that outlast the pause, because a topic or store is created and dropped one log at a time. */
+    private List<Symptom> findMissingParts(final ClientConfig config, final boolean isOtherwiseHealthy)
+        throws InterruptedException
+    {
+        final long waitNs = isOtherwiseHealthy ? Math.max(timeoutNs, CATALOG_WAIT_NS) : SHORT_CATALOG_WAIT_NS;
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            final List<String> gaps =
+                new ArrayList<>(MissingParts.find(client.logs(), "").get(waitNs, TimeUnit.NANOSECONDS));
+            if (!gaps.isEmpty())
+            {
+                TimeUnit.NANOSECONDS.sleep(pauseNs);
+                gaps.retainAll(MissingParts.find(client.logs(), "").get(waitNs, TimeUnit.NANOSECONDS));
+            }
+            return gaps.stream().map(DoctorCommand::symptomOf).toList();
+        }
+        catch (final TimeoutException ex)
+        {
+            return List.of(new Symptom("the catalog of named logs gave no result within " + TimeOption.text(waitNs),
+                "logs cannot be looked up, and topics and stores were not checked for missing logs",
+                "fix any other finding; otherwise read the members' logs"));
+        }
+        catch (final ExecutionException | ConfigException | SynodException ex)
+        {
+            complain("topics and stores were not checked for missing logs: " +
+                (ex instanceof ExecutionException ? ex.getCause() : ex).getMessage());
+            return List.of();
+        }
+    }
+
+    /** The sentence has the form "problem: next step". */
+    private static Symptom symptomOf(final String gap)
+    {
+        final String[] parts = gap.split(": ", 2);
+        return new Symptom(parts[0], "a part of it was dropped, or its creation or drop was interrupted",
+            parts[parts.length - 1]);
+    }
+
+    private static void print(final List<Symptom> symptoms, final PrintWriter out)
+    {
+        for (int i = 0; i < symptoms.size(); i++)
+        {
+            final Symptom symptom = symptoms.get(i);
+            out.println(i + 1 + ". " + symptom.found());
+            out.println(MEANS + symptom.means());
+            out.println(REMEDY + symptom.remedy());
+        }
+    }
+
+    /** Prints logged errors. A member that survived them is healthy, but they help an operator to find a cause. */
+    private static void tellErrors(final List<Answer> now, final PrintWriter out)
+    {
+        for (final Answer answer : now)
+        {
+            final List<Alarm> alarms = answer.status() == null ? List.of() : answer.status().alarms;
+            alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.ERRORS).forEach(alarm -> out.println(
+                "member " + answer.address().memberId() + " has logged errors, most recently " +
+                    StatusWords.duration(alarm.ageMs() / 1000) + " ago: " + alarm.cause()));
+        }
+    }
+}

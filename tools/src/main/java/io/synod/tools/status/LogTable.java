@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.io.PrintWriter;
+import java.util.List;
+
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.ClusterAdmin.Answer;
+import io.synod.transport.client.LogStatus;
+
+/** Prints a table of each member's retained log, snapshots and disk space. */
+final class LogTable
+{
+    private static final String ROW = "%-7s %-27s %-32s %-32s %s";
+
+    private LogTable()
+    {
+    }
+
+    static void print(final PrintWriter out, final List<Answer> answers)
+    {
+        boolean isFirst = true;
+        for (final Answer answer : answers)
+        {
+            if (answer.status() == null || answer.status().log == null)
+            {
+                continue;
+            }
+            if (isFirst)
+            {
+                out.println();
+                out.println(String.format(ROW, "member", "log", "newest snapshot", "files", "disk"));
+                isFirst = false;
+            }
+            final LogStatus log = answer.status().log;
+            out.println(String.format(ROW, answer.address().memberId(),
+                sequences(log.firstSequence(), answer.status().decidedSequence), snapshot(log), files(log), disk(log)));
+        }
+    }
+
+    private static String sequences(final long first, final long last)
+    {
+        return last < first ? "empty" : StatusWords.number(first) + " to " + StatusWords.number(last);
+    }
+
+    private static String snapshot(final LogStatus log)
+    {
+        return log.snapshotSlot() == 0 ? "none" : "to " + StatusWords.number(log.snapshotSequence()) + ", " +
+            StatusWords.duration(log.snapshotAgeMs() / 1000) + " old";
+    }
+
+    private static String files(final LogStatus log)
+    {
+        return StatusWords.bytes(log.journalBytes()) +
+            (log.snapshotBytes() == 0 ? "" : ", snapshots " + StatusWords.bytes(log.snapshotBytes()));
+    }
+
+    private static String disk(final LogStatus log)
+    {
+        return log.freeBytes() == LogStatus.UNKNOWN ? "free space unknown" :
+            StatusWords.bytes(log.freeBytes()) + " free, " + StatusWords.growth(log.freeBytes(), log.growth());
+    }
+}

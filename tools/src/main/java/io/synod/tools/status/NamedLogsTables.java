@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.synod.StateTable;
+import io.synod.diagnosis.MemberAnswer;
+import io.synod.diagnosis.NamedLogsView;
+
+/** Lays out the summary of the named logs for {@code synod status} and {@code synod top}. */
+final class NamedLogsTables
+{
+    private NamedLogsTables()
+    {
+    }
+
+    /** Returns no lines for a cluster without named logs. */
+    static List<String> lines(final List<? extends MemberAnswer> answers)
+    {
+        final NamedLogsView view = new NamedLogsView(answers);
+        final List<String> lines = new ArrayList<>();
+        if (view.isEnabled())
+        {
+            add("named logs: " + view.totals(), view.members(), lines);
+            for (final StateTable table : view.details())
+            {
+                add(table.title().toLowerCase(Locale.ROOT) + ":", table, lines);
+                if (!table.note().isEmpty())
+                {
+                    lines.add(table.note());
+                }
+            }
+        }
+        return lines;
+    }
+
+    private static void add(final String heading, final StateTable table, final List<String> lines)
+    {
+        final List<List<String>> rows = Stream.concat(Stream.of(table.columns()), table.rows().stream()).toList();
+        final String format = IntStream.range(0, table.columns().size())
+            .mapToObj(i -> "%-" + rows.stream().mapToInt(row -> row.get(i).length()).max().orElseThrow() + "s")
+            .collect(Collectors.joining("  "));
+        lines.add("");
+        lines.add(heading);
+        rows.forEach(row -> lines.add(String.format(format, row.toArray()).stripTrailing()));
+    }
+}

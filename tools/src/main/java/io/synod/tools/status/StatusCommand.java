@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import io.synod.diagnosis.StatusWords;
+import io.synod.node.ClientConfig;
+import io.synod.node.ClusterAdmin;
+import io.synod.node.NodeReport;
+import io.synod.protocol.ConfigException;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.ToolCommand;
+
+/** Prints the status of the members. */
+@Command(
+    name = "status",
+    description = {
+        "Asks all members for their status.",
+        "With --dir, reads the metrics and errors that a node on this machine has written, even if the node has " +
+            "stopped."
+    },
+    footer = {
+        "",
+        "Columns:",
+        "  ballot      ballot of the member's leader; higher is newer",
+        "  decided     last sequence that the member knows to be decided",
+        "  lag         commands by which it trails the most advanced member",
+        "  durability  flushed: fsync before acknowledging; written: no fsync",
+        "  sessions    open sessions of appending clients",
+        "  clients     connected clients, including this command",
+        "  journal     bytes written, and how many are not yet synced to disk",
+        "  log         first and last sequence that the member still has",
+        "  files       size of the journal and of all snapshots",
+        "  disk        free space, and when it runs out at the current rate",
+        "",
+        "Exit codes: 0 all members answered, or the node of --dir is running; 1 some did not answer, or the node is " +
+            "not running; 2 usage error; 3 no member answered."
+    })
+public final class StatusCommand extends ToolCommand implements Callable<Integer>
+{
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(names = "--dir", paramLabel = "DIR", description = "The data directory of a node on this machine.")
+    private Path directory;
+
+    @Option(names = "--json", description = "Prints a JSON object for each member.")
+    private boolean isJsonWanted;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = TimeOption.Milliseconds.class,
+        description = "How long to wait for responses, such as 10s. A number without a unit is milliseconds. " +
+            "Default: 1s.")
+    private long timeoutNs = TimeUnit.SECONDS.toNanos(1);
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        final PrintWriter out = out();
+        final int exitCode = directory == null ? askAll(out) : readOne(out);
+        out.flush();
+        return exitCode;
+    }
+
+    private int askAll(final PrintWriter out) throws InterruptedException
+    {
+        final List<ClusterAdmin.Answer> answers;
+        final ClientConfig config = cluster.toConfig();
+        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        {
+            answers = admin.status(Duration.ofNanos(timeoutNs));
+        }
+        final long answered = answers.stream().filter(answer -> answer.status() != null).count();
+        final Silence silence = answered == 0 ? Silence.probe(config) : null;
+        final Optional<String> cause = silence == null ? Optional.empty() : silence.cause();
+        if (isJsonWanted)
+        {
+            StatusJson.print(out, answers);
+        }
+        else if (cause.isPresent())
+        {
+            StatusTable.printSilent(out, answers);
+        }
+        else
+        {
+            StatusTable.print(out, answers);
+            if (answered < answers.size())
+            {
+                out.println("timeout: a member on a busy machine may need longer than " + TimeOption.text(timeoutNs) +
+                    " to respond: raise --timeout");
+            }
+            // A member that answers a probe accepts this command's credentials.
+            if (silence == null || !silence.probes().areAnyAnswered())
+            {
+                StatusWords.tellOfKeys(config.transport().keys(), answers, out);
+            }
+        }
+        if (answered == 0)
+        {
+            out.flush();
+            cause.ifPresent(this::complain);
+            return Exit.UNREACHABLE;
+        }
+        return answered == answers.size() ? Exit.OK : Exit.FINDING;
+    }
+
+    private int readOne(final PrintWriter out)
+    {
+        warnIgnored("with --dir, which reads local files and asks no member",
+            "--members", "--cluster-name", "--response-host", "--config", "--keys", "--set", "--timeout");
+        try
+        {
+            final NodeReport report = NodeReport.read(directory);
+            if (isJsonWanted)
+            {
+                StatusJson.print(out, report);
+            }
+            else
+            {
+                StatusTable.print(out, report);
+            }
+            return report.isRunning() ? Exit.OK : Exit.FINDING;
+        }
+        catch (final IOException ex)
+        {
+            throw new ConfigException("--dir " + directory + problemOf(ex));
+        }
+    }
+
+    /** Explains an error. The first two exception types have only a file name as their message. */
+    public static String problemOf(final IOException problem)
+    {
+        if (problem instanceof NoSuchFileException)
+        {
+            return " is not a node's data directory: there is no " + problem.getMessage();
+        }
+        if (problem instanceof AccessDeniedException)
+        {
+            return ": user " + System.getProperty("user.name") + " may not read " + problem.getMessage() +
+                ": run this as the user that the member runs as";
+        }
+        return ": " + problem.getMessage();
+    }
+}

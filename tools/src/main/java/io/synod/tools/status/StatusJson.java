@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+
+import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.ZoneDiagnosis;
+import io.synod.node.ClusterAdmin.Answer;
+import io.synod.node.ClusterAdmin.NamedPosition;
+import io.synod.node.NodeReport;
+import io.synod.tools.cli.JsonLines;
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.LinkStatus;
+import io.synod.transport.client.LogNote;
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.keys.Keys;
+
+/** Prints the status as JSON for programs, one object in each line. */
+public final class StatusJson
+{
+    private StatusJson()
+    {
+    }
+
+    static void print(final PrintWriter out, final List<Answer> answers)
+    {
+        final long decided = StatusWords.decidedSequence(answers);
+        final Map<Integer, String> zones = ZoneDiagnosis.zones(answers);
+        final JsonLines lines = new JsonLines(out);
+        for (final Answer answer : answers)
+        {
+            lines.print(json ->
+            {
+                json.writeNumberField("member", answer.address().memberId());
+                json.writeStringField("address", answer.address().endpoint());
+                json.writeStringField("reach", answer.reach().name());
+                if (zones.containsKey(answer.address().memberId()))
+                {
+                    json.writeStringField("zone", zones.get(answer.address().memberId()));
+                }
+                if (answer.status() != null)
+                {
+                    json.writeStringField("role", StatusWords.role(answer));
+                    write(json, answer.status(), decided);
+                }
+            });
+        }
+    }
+
+    public static void printSubscriptions(final PrintWriter out, final List<NamedPosition> all)
+    {
+        final JsonLines lines = new JsonLines(out);
+        for (final NamedPosition position : all)
+        {
+            lines.print(json ->
+            {
+                json.writeStringField("name", position.name());
+                json.writeNumberField("nextSequence", position.nextSequence());
+                json.writeNumberField("behind", position.behind());
+                json.writeNumberField("savedAgoNs", position.savedAgo().toNanos());
+            });
+        }
+    }
+
+    private static void write(final JsonGenerator json, final MemberStatus status, final long decided)
+        throws IOException
+    {
+        json.writeStringField("release", status.release);
+        json.writeStringField("leaderBallot", StatusWords.ballot(status.leaderBallot));
+        json.writeStringField("promisedBallot", StatusWords.ballot(status.promisedBallot));
+        json.writeNumberField("acceptedThrough", status.acceptedThrough);
+        json.writeNumberField("decidedThrough", status.decidedThrough);
+        json.writeNumberField("decidedSequence", status.decidedSequence);
+        json.writeNumberField("lag", decided - status.decidedSequence);
+        json.writeStringField("durability", StatusWords.durability(status));
+        json.writeNumberField("tailPosition", status.tailPosition);
+        json.writeNumberField("durablePosition", status.durablePosition);
+        json.writeNumberField("sessions", status.sessions);
+        json.writeNumberField("connections", status.connections);
+        json.writeNumberField("subscriptions", status.subscriptions);
+        json.writeNumberField("commands", status.commands);
+        json.writeNumberField("campaigns", status.campaigns);
+        json.writeNumberField("refusedFrames", status.refusedFrames);
+        json.writeNumberField("forces", status.forces);
+        json.writeNumberField("backupAgeMs", status.backupAgeMs);
+        json.writeNumberField("faultySlots", status.faultySlots);
+        json.writeBooleanField("isJournalFull", status.isJournalFull);
+        json.writeBooleanField("hasHole", status.hasHole);
+        if (status.keys != null)
+        {
+            json.writeStringField("keysFingerprint", Keys.fingerprintText(status.keys.fingerprint()));
+        }
+        json.writeArrayFieldStart("links");
+        for (final LinkStatus link : status.links)
+        {
+            write(json, link);
+        }
+        json.writeEndArray();
+        json.writeArrayFieldStart("alarms");
+        for (final Alarm alarm : status.alarms)
+        {
+            json.writeStartObject();
+            json.writeStringField("kind", alarm.kind().name());
+            json.writeNumberField("ageMs", alarm.ageMs());
+            json.writeStringField("cause", alarm.cause());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        if (status.namedLogs != null)
+        {
+            write(json, status.namedLogs);
+        }
+        if (status.log != null)
+        {
+            write(json, status.log);
+        }
+    }
+
+    private static void write(final JsonGenerator json, final NamedLogsStatus named) throws IOException
+    {
+        json.writeObjectFieldStart("namedLogs");
+        json.writeNumberField("logs", named.logs());
+        json.writeNumberField("moving", named.moving());
+        json.writeNumberField("replicas", named.replicas());
+        json.writeNumberField("leaders", named.leaders());
+        json.writeNumberField("troubled", named.troubled());
+        json.writeNumberField("subscriptions", named.subscriptions());
+        json.writeNumberField("commands", named.commands());
+        json.writeNumberField("bytes", named.bytes());
+        json.writeArrayFieldStart("notes");
+        for (final LogNote note : named.notes())
+        {
+            json.writeStartObject();
+            json.writeStringField("kind", note.kind().name());
+            json.writeStringField("log", note.log());
+            json.writeStringField("text", note.text());
+            if (note.kind() == LogNote.Kind.UNKNOWN_LAG)
+            {
+                json.writeNullField("value");
+            }
+            else
+            {
+                json.writeNumberField("value", note.value());
+            }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    private static void write(final JsonGenerator json, final LinkStatus link) throws IOException
+    {
+        json.writeStartObject();
+        json.writeNumberField("peer", link.peerId());
+        json.writeNumberField("roundTripNs", link.roundTripNs());
+        json.writeNumberField("lossRatio", link.lossRatio());
+        json.writeNumberField("sentBytes", link.sentBytes());
+        json.writeNumberField("retransmittedBytes", link.resentBytes());
+        json.writeNumberField("reducedMtuLength", link.reducedMtuLength());
+        json.writeNumberField("receiveBufferLimit", link.receiveBufferLimit());
+        json.writeNumberField("offloadedBytes", link.offloadedBytes());
+        json.writeEndObject();
+    }
+
+    private static void write(final JsonGenerator json, final LogStatus log) throws IOException
+    {
+        json.writeNumberField("firstSequence", log.firstSequence());
+        json.writeNumberField("snapshotSlot", log.snapshotSlot());
+        json.writeNumberField("snapshotSequence", log.snapshotSequence());
+        json.writeNumberField("snapshotAgeMs", log.snapshotAgeMs());
+        json.writeStringField("snapshotOutcome", StatusWords.outcome(log.snapshotOutcome().ordinal()));
+        json.writeNumberField("missedSnapshots", log.missedSnapshots());
+        json.writeNumberField("journalBytes", log.journalBytes());
+        json.writeNumberField("snapshotBytes", log.snapshotBytes());
+        json.writeNumberField("freeBytes", log.freeBytes());
+        json.writeNumberField("diskGrowth", log.growth());
+        writeSecondsUntilFull(json, log.secondsUntilFull());
+    }
+
+    /** Null if the disk does not fill up, or that is not known. */
+    private static void writeSecondsUntilFull(final JsonGenerator json, final long seconds) throws IOException
+    {
+        json.writeFieldName("secondsUntilFull");
+        if (seconds == LogStatus.NEVER)
+        {
+            json.writeNull();
+        }
+        else
+        {
+            json.writeNumber(seconds);
+        }
+    }
+
+    static void print(final PrintWriter out, final NodeReport report)
+    {
+        new JsonLines(out).print(json ->
+        {
+            json.writeNumberField("member", report.memberId());
+            json.writeNumberField("pid", report.pid());
+            json.writeBooleanField("isRunning", report.isRunning());
+            json.writeStringField("start", report.start().toString());
+            for (final var counter : report.counters().entrySet())
+            {
+                json.writeNumberField(counter.getKey(), counter.getValue());
+            }
+            writeSecondsUntilFull(
+                json, LogStatus.secondsUntilFull(report.counter("freeBytes"), report.counter("diskGrowth")));
+            json.writeArrayFieldStart("distinctErrors");
+            for (final NodeReport.Problem problem : report.errors())
+            {
+                json.writeStartObject();
+                json.writeNumberField("count", problem.count());
+                json.writeStringField("last", problem.last().toString());
+                json.writeStringField("headline", problem.headline());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+        });
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.synod.diagnosis.LinkWords;
+import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.ZoneDiagnosis;
+import io.synod.node.ClusterAdmin.Answer;
+import io.synod.node.NodeReport;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.keys.Keys;
+
+/** Prints the status as a table for people. */
+final class StatusTable
+{
+    private static final String ROW = "%-7s %-22s %-10s %-8s %14s %10s  %-10s %8s %8s  %s";
+
+    private StatusTable()
+    {
+    }
+
+    static void print(final PrintWriter out, final List<Answer> answers)
+    {
+        printHeader(out);
+        final long decided = StatusWords.decidedSequence(answers);
+        for (final Answer answer : answers)
+        {
+            final MemberStatus status = answer.status();
+            final int memberId = answer.address().memberId();
+            out.println(status == null ?
+                silentRow(answer, StatusWords.why(answer)) :
+                String.format(ROW, memberId, answer.address().endpoint(), StatusWords.role(answer),
+                    StatusWords.ballot(status.leaderBallot), StatusWords.number(status.decidedSequence),
+                    StatusWords.number(decided - status.decidedSequence), StatusWords.durability(status),
+                    status.sessions, status.connections, journal(status)));
+        }
+        final Answer leader = StatusWords.leader(answers);
+        out.println(leader == null ? "no leader" : "member " + leader.address().memberId() + " leads, ballot " +
+            StatusWords.ballot(leader.status().leaderBallot));
+        printReleases(out, answers);
+        if (!ZoneDiagnosis.zones(answers).isEmpty())
+        {
+            out.println("zones: " + ZoneDiagnosis.layout(answers));
+        }
+        if (answers.stream().anyMatch(answer -> answer.status() != null))
+        {
+            out.println("last backup: " + StatusWords.lastBackup(answers));
+        }
+        LogTable.print(out, answers);
+        LinkWords.print(out, answers);
+        NamedLogsTables.lines(answers).forEach(out::println);
+    }
+
+    /** The table without possible causes, for when no member responds and the cause is known. */
+    static void printSilent(final PrintWriter out, final List<Answer> answers)
+    {
+        printHeader(out);
+        answers.forEach(answer -> out.println(
+            silentRow(answer, answer.isThere() ? "reachable, but sends no status" : StatusWords.why(answer))));
+    }
+
+    private static void printHeader(final PrintWriter out)
+    {
+        out.println(String.format(ROW, "member", "address", "role", "ballot", "decided", "lag", "durability",
+            "sessions", "clients", "journal").stripTrailing());
+    }
+
+    private static String silentRow(final Answer answer, final String text)
+    {
+        return String.format("%-7d %-22s %s", answer.address().memberId(), answer.address().endpoint(), text);
+    }
+
+    /** Prints one line per release, so more than one only during an upgrade. */
+    private static void printReleases(final PrintWriter out, final List<Answer> answers)
+    {
+        final Map<String, Long> membersOf = new TreeMap<>();
+        answers.stream().filter(answer -> answer.status() != null).forEach(answer -> membersOf.merge(
+            StatusWords.release(answer.status()), MemberSet.of(answer.address().memberId()), (a, b) -> a | b));
+        membersOf.forEach((release, members) -> out.println(
+            "release " + release + (membersOf.size() == 1 ? "" : " on " + MemberSet.toString(members))));
+    }
+
+    static String journal(final MemberStatus status)
+    {
+        final long behind = status.tailPosition - status.durablePosition;
+        return StatusWords.bytes(status.tailPosition) +
+            (behind > 0 ? ", " + StatusWords.bytes(behind) + " not on disk" : "") +
+            (status.isJournalFull || StatusWords.isDiskFull(status) ? ", full" : "") +
+            (status.faultySlots > 0 ? ", " + status.faultySlots + " slots damaged" : "") +
+            (status.hasHole ? ", slots missing" : "");
+    }
+
+    static void print(final PrintWriter out, final NodeReport report)
+    {
+        line(out, "member", report.memberId());
+        line(out, "process", report.pid() + (report.isRunning() ? ", running" : ", not running"));
+        line(out, "started", report.start());
+        report.counters().forEach((name, value) -> line(out, name, switch (name)
+        {
+            case "role" -> StatusWords.role(value);
+            case "leaderBallot", "promisedBallot" -> StatusWords.ballot(value);
+            case "snapshotTime", "backupTime" -> value == 0 ? "-" : Instant.ofEpochMilli(value);
+            case "snapshotOutcome" -> StatusWords.outcome(value);
+            case "journalBytes", "snapshotBytes", "lowWater" -> StatusWords.bytes(value);
+            case "freeBytes" -> value == LogStatus.UNKNOWN ? "unknown" : StatusWords.bytes(value);
+            case "diskGrowth" -> StatusWords.growth(report.counter("freeBytes"), value);
+            case "logHold" -> StatusWords.hold(value);
+            case "keysFingerprint" -> value == 0 ? "-" : Keys.fingerprintText(value);
+            case "hears", "members", "unknownSecret", "awaitedLinks" ->
+                value == MemberSet.EMPTY ? "-" : "members " + MemberSet.toString(value);
+            default -> StatusWords.number(value);
+        }));
+        for (final NodeReport.Problem problem : report.errors())
+        {
+            out.println();
+            out.println(problem.count() + " times, last " + problem.last() + ":");
+            problem.text().lines().forEach(text -> out.println("  " + text));
+        }
+    }
+
+    private static void line(final PrintWriter out, final String name, final Object found)
+    {
+        out.println(String.format("%-16s %s", name, found));
+    }
+}

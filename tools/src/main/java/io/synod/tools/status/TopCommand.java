@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.Probes;
+import io.synod.node.ClientConfig;
+import io.synod.node.ClusterAdmin;
+import io.synod.node.ClusterAdmin.Answer;
+import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.ToolCommand;
+import io.synod.transport.keys.KeyFile;
+
+/** Shows a cluster live in a terminal. */
+@Command(
+    name = "top",
+    description = {
+        "Shows the members, their throughput and latency, and the findings of 'synod doctor'. Refreshes every " +
+            "second until you press Ctrl-C.",
+        "'synod node --http' serves the same information as a status page."
+    },
+    footer = {
+        "",
+        "Columns:",
+        "  last command  last sequence that the member knows to be decided",
+        "  lag           commands by which it trails the most advanced member",
+        "  subs          subscriptions that it serves to remote clients",
+        "  commands/s    commands that it has received from clients",
+        "  latency ms    from a command's arrival to its response: median / p99",
+        "  fsync ms      time to sync the journal to disk: median / p99",
+        "  snapshot      age of the newest snapshot",
+        "",
+        "Exit codes: 0 --count was reached; 2 usage error; 3 no member responded to the last poll."
+    })
+public final class TopCommand extends ToolCommand implements Callable<Integer>
+{
+    /** Moves the cursor to the upper left corner, and clears the screen. */
+    private static final String CLEAR = "\u001b[H\u001b[J";
+    /** Independent of the interval: a short one must not make healthy members look unreachable. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+    /** The longest sleep between requests, because the media driver drops a client that stays idle for too long. */
+    private static final long LONGEST_REST_NS = TimeUnit.SECONDS.toNanos(5);
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Option(
+        names = "--interval",
+        paramLabel = "TIME",
+        converter = TimeOption.Milliseconds.class,
+        description = "Time between refreshes. A number without a unit is milliseconds. Default: 1s.")
+    private long intervalNs = TimeUnit.SECONDS.toNanos(1);
+
+    @Option(names = "--count", paramLabel = "N", description = "Exits after N refreshes. Default: no limit.")
+    private long count = Long.MAX_VALUE;
+
+    @Override
+    public Integer call() throws InterruptedException
+    {
+        final ClientConfig config = cluster.toConfig();
+        try (ClusterAdmin admin = ClusterAdmin.connect(config))
+        {
+            List<Answer> before = admin.status(TIMEOUT);
+            long beforeNs = System.nanoTime();
+            for (long i = 0; i < count; i++)
+            {
+                rest(admin);
+                final List<Answer> now = admin.status(TIMEOUT);
+                final long nowNs = System.nanoTime();
+                if (now.size() == before.size())
+                {
+                    final Probes probes = Probes.ask(
+                        config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
+                    print(config.clusterName(),
+                        ClusterLook.of((nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1), before, now, probes));
+                }
+                before = now;
+                beforeNs = nowNs;
+            }
+            return before.stream().anyMatch(answer -> answer.status() != null) ? Exit.OK : Exit.UNREACHABLE;
+        }
+    }
+
+    private void rest(final ClusterAdmin admin) throws InterruptedException
+    {
+        final long endNs = System.nanoTime() + intervalNs;
+        while (endNs - System.nanoTime() > LONGEST_REST_NS)
+        {
+            TimeUnit.NANOSECONDS.sleep(LONGEST_REST_NS);
+            admin.status(TIMEOUT);
+        }
+        TimeUnit.NANOSECONDS.sleep(endNs - System.nanoTime());
+    }
+
+    private void print(final String clusterName, final ClusterLook look)
+    {
+        final PrintWriter out = out();
+        out.print(Ansi.AUTO.enabled() ? CLEAR : "");
+        TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, look).forEach(out::println);
+        out.flush();
+    }
+}

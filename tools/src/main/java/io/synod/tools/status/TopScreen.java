@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.status;
+
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+
+import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.MemberAnswer;
+import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.Symptom;
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
+
+/** Lays out one refresh of {@code synod top}. No line is wider than a standard terminal. */
+final class TopScreen
+{
+    static final int WIDTH = 80;
+
+    private static final String GAP = "  ";
+
+    private final List<String> lines = new ArrayList<>();
+
+    private TopScreen()
+    {
+    }
+
+    static List<String> lines(final LocalTime time, final String clusterName, final ClusterLook look)
+    {
+        final TopScreen screen = new TopScreen();
+        final MemberAnswer leader = StatusWords.leader(look.now());
+        screen.wrap(DateTimeFormatter.ISO_LOCAL_TIME.format(time.withNano(0)) + GAP, "cluster " + clusterName + ": " +
+            (leader == null ? "no leader" : "member " + leader.address().memberId() + " is the leader") +
+            (look.symptoms().isEmpty() ? ", healthy" : ""));
+        screen.wrap("last backup: ", StatusWords.lastBackup(look.now()));
+        screen.addMembers(look);
+        screen.addRates(look);
+        NamedLogsTables.lines(look.now()).forEach(screen::addCut);
+        for (int i = 0; i < look.symptoms().size(); i++)
+        {
+            final Symptom symptom = look.symptoms().get(i);
+            screen.lines.add("");
+            screen.wrap(i + 1 + ". ", symptom.found());
+            screen.wrap(DoctorCommand.MEANS, symptom.means());
+            screen.wrap(DoctorCommand.REMEDY, symptom.remedy());
+        }
+        return screen.lines;
+    }
+
+    private void addMembers(final ClusterLook look)
+    {
+        final long decided = StatusWords.decidedSequence(look.now());
+        final List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("member", "role", "last command", "lag", "clients", "subs", "address"));
+        for (final MemberAnswer answer : look.now())
+        {
+            final MemberStatus status = answer.status();
+            final String id = Integer.toString(answer.address().memberId());
+            rows.add(status == null ? List.of(id, "no reply", "-", "-", "-", "-", answer.address().endpoint()) :
+                List.of(id, StatusWords.role(answer), StatusWords.number(status.decidedSequence),
+                    StatusWords.number(decided - status.decidedSequence), StatusWords.number(status.connections),
+                    StatusWords.number(status.subscriptions), answer.address().endpoint()));
+        }
+        addTable("<<>>>><", rows);
+    }
+
+    private void addRates(final ClusterLook look)
+    {
+        final List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("member", "commands/s", "latency ms", "fsync ms", "snapshot", "disk"));
+        for (int i = 0; i < look.now().size(); i++)
+        {
+            final MemberStatus status = look.now().get(i).status();
+            final ClusterLook.Pace pace = look.pace(i);
+            if (status != null)
+            {
+                rows.add(List.of(Integer.toString(look.now().get(i).address().memberId()),
+                    pace.commandsPerSecond() < 0 ? "-" : StatusWords.number(Math.round(pace.commandsPerSecond())),
+                    times(pace.commands()), times(pace.forces()),
+                    status.log == null || status.log.snapshotSlot() == 0 ? "-" :
+                        StatusWords.duration(status.log.snapshotAgeMs() / 1000),
+                    disk(status)));
+            }
+        }
+        addTable("<>>>><", rows);
+    }
+
+    private static String disk(final MemberStatus status)
+    {
+        if (StatusWords.isDiskFull(status))
+        {
+            return "full";
+        }
+        return status.log == null || status.log.freeBytes() == LogStatus.UNKNOWN ? "-" :
+            StatusWords.bytes(status.log.freeBytes()) + " free";
+    }
+
+    private static String times(final ClusterLook.Times times)
+    {
+        return times.p50() < 0 ? "-" : millis(times.p50()) + " / " + millis(times.p99());
+    }
+
+    private static String millis(final double value)
+    {
+        return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
+    }
+
+    /** Each character of the alignment stands for a column: left or right. The last column is cut if necessary. */
+    private void addTable(final String alignment, final List<List<String>> rows)
+    {
+        final StringJoiner format = new StringJoiner(GAP);
+        for (int i = 0; i < alignment.length(); i++)
+        {
+            final int column = i;
+            format.add((alignment.charAt(i) == '<' ? "%-" : "%") +
+                rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow() + 's');
+        }
+        lines.add("");
+        for (final List<String> row : rows)
+        {
+            addCut(String.format(format.toString(), row.toArray()).stripTrailing());
+        }
+    }
+
+    private void addCut(final String line)
+    {
+        lines.add(line.length() <= WIDTH ? line : line.substring(0, WIDTH - 3) + "...");
+    }
+
+    /** Breaks a text at spaces where possible, and indents further lines as far as the label reaches. */
+    private void wrap(final String label, final String text)
+    {
+        final int width = WIDTH - label.length();
+        String indent = label;
+        String rest = text;
+        while (rest.length() > width)
+        {
+            final int space = rest.lastIndexOf(' ', width);
+            final int end = space > 0 ? space : width;
+            lines.add(indent + rest.substring(0, end));
+            rest = rest.substring(end).stripLeading();
+            indent = " ".repeat(label.length());
+        }
+        lines.add(indent + rest);
+    }
+}

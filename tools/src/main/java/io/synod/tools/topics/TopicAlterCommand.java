@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.topics;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.logs.LogSettings;
+import io.synod.topics.Topics;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+
+/** Changes the options of a topic. */
+@Command(
+    name = "alter",
+    description = {
+        "Changes the retention or the replicas of a topic, or adds partitions, and prints what has changed.",
+        "Options that are not given stay as they are. Sizes apply to each partition. The members apply the change in " +
+            "the background. If the command is interrupted, run it again."
+    })
+final class TopicAlterCommand extends TopicsTool
+{
+    @Parameters(paramLabel = "TOPIC", description = TOPIC)
+    private String name;
+
+    @Option(names = "--partitions", paramLabel = "N", description = "Adds partitions up to this total, at most " +
+        "1024. Most keys then go to another partition, so their new records may be consumed before their old ones.")
+    private Integer partitions;
+
+    @Mixin
+    private final LogSettings settings = new LogSettings();
+
+    @Override
+    int run(final Topics topics) throws InterruptedException
+    {
+        if (settings.isEmpty() && partitions == null)
+        {
+            throw mistake("give an option to change, such as --retention-age, --replicas or --partitions");
+        }
+        if (partitions != null && (partitions < 1 || partitions > Topics.MAX_PARTITIONS))
+        {
+            throw mistake("--partitions " + partitions + " must be from 1 to " + Topics.MAX_PARTITIONS);
+        }
+        // Rejects invalid values before anything changes.
+        settings.applyTo(LogOptions.defaults());
+
+        final TopicParts before = parts();
+        if (partitions != null && partitions < before.partitions())
+        {
+            return complain("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
+                "fewer, so nothing was changed");
+        }
+        // The options come first, because they need only the catalog.
+        if (!settings.isEmpty())
+        {
+            await(topics.alter(name, settings::applyTo));
+            report(before);
+        }
+        if (partitions != null)
+        {
+            reportGrowth(before.partitions(), await(topics.increasePartitions(name, partitions)).partitions());
+        }
+        return Exit.OK;
+    }
+
+    private TopicParts parts() throws InterruptedException
+    {
+        final TopicLogs names = new TopicLogs(name);
+        return new TopicParts(names, await(logs().list(names.prefix())));
+    }
+
+    /** Compares every log, so that the rest of an interrupted change is shown too. */
+    private void report(final TopicParts before) throws InterruptedException
+    {
+        final Map<String, LogOptions> old =
+            before.all().stream().collect(Collectors.toMap(LogInfo::name, LogInfo::options));
+        final List<String> changes = parts().all().stream().filter(log -> old.containsKey(log.name()))
+            .flatMap(log -> LogSettings.changes(old.get(log.name()), log.options()).stream()).distinct().toList();
+        out().println("topic " + name + ": " + (changes.isEmpty() ? "no change" : String.join(", ", changes)));
+        out().flush();
+    }
+
+    private void reportGrowth(final int before, final int after)
+    {
+        if (after == before)
+        {
+            out().println("topic " + name + ": already has " + after + " partitions");
+            return;
+        }
+        out().println("topic " + name + ": partitions " + before + " -> " + after);
+        out().println("Open producers and consumers use them within 5 seconds; restart clients of release 0.1.0. " +
+            "Most keys now go to another partition, so their new records may be consumed before their old ones.");
+    }
+}

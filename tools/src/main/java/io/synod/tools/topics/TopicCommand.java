@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.topics;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.LogOptions;
+import io.synod.tools.cli.CommandGroup;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.JsonLines;
+import io.synod.tools.logs.LogDifferences;
+import io.synod.tools.logs.LogSettings;
+import io.synod.tools.restore.TopicRestoreCommand;
+import io.synod.topics.TopicGap;
+import io.synod.topics.TopicInfo;
+import io.synod.topics.Topics;
+import io.synod.topics.format.TopicLogs;
+
+/** Manages topics. */
+@Command(
+    name = "topic",
+    description = "Creates, alters, lists, repairs and drops topics, and produces and consumes records.",
+    subcommands = {
+        TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Repair.class, TopicCommand.Drop.class,
+        TopicAlterCommand.class, ProduceCommand.class, ConsumeCommand.class, TopicRestoreCommand.class,
+        TopicDescribeCommand.class
+    },
+    footer = {
+        "",
+        "The members must run with namedLogs=true. Example:",
+        "  synod topic create orders --partitions 16 --members $M",
+        "  echo ann:pear | synod topic produce orders --separator : --members $M",
+        "  synod topic consume orders --group billing --members $M"
+    })
+public final class TopicCommand extends CommandGroup
+{
+    @Command(name = "create", description = "Creates a topic, unless it exists. Fails if it exists with other options.")
+    static final class Create extends TopicsTool
+    {
+        @Parameters(paramLabel = "TOPIC", description = TOPIC)
+        private String name;
+
+        @Option(names = "--partitions", paramLabel = "N", required = true, description = "From 1 to 1024. It " +
+            "limits the number of consumers in a group. 'synod topic alter' can add more, which moves keys.")
+        private int partitions;
+
+        @Mixin
+        private final LogSettings settings = new LogSettings();
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            final LogOptions options = settings.applyTo(LogOptions.defaults());
+            final String first = new TopicLogs(name).partition(0);
+            final List<String> unmet = await(logs().find(first)).filter(log -> TopicLogs.partitionsOf(log) > 0)
+                .map(log -> LogDifferences.of(options, settings.replicas(), log.options())).orElse(List.of());
+            if (!unmet.isEmpty())
+            {
+                return complain("the topic '" + name + "' exists with other options: " + String.join("; ", unmet) +
+                    ". Use 'synod topic alter' to change them");
+            }
+            printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
+            await(logs().find(first)).flatMap(log -> LogDifferences.ofReplicas(settings.replicas(), log))
+                .ifPresent(this::complain);
+            return Exit.OK;
+        }
+    }
+
+    @Command(name = "list", description = "Lists the topics, and reports those that lack a log on standard error.")
+    static final class ListAll extends TopicsTool
+    {
+        private static final List<String> HEADER = List.of("topic", "partitions", "replicas", "retention");
+
+        @Option(names = "--json", description = "Prints a JSON object for each topic.")
+        private boolean isJsonWanted;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            final List<TopicInfo> all = await(topics.list());
+            final List<TopicGap> gaps = await(topics.gaps());
+            if (isJsonWanted)
+            {
+                final JsonLines lines = new JsonLines(out());
+                all.forEach(topic -> lines.print(json ->
+                {
+                    json.writeStringField("topic", topic.name());
+                    json.writeNumberField("id", topic.id());
+                    json.writeNumberField("partitions", topic.partitions());
+                    json.writeNumberField("replicas", topic.options().replicas());
+                    json.writeArrayFieldStart("missing");
+                    for (final String log : missingLogs(topic, gaps))
+                    {
+                        json.writeString(log);
+                    }
+                    json.writeEndArray();
+                }));
+            }
+            else if (all.isEmpty())
+            {
+                out().println(gaps.isEmpty() ? "there are no topics" : "there are no complete topics");
+            }
+            else
+            {
+                printTable(Stream.concat(Stream.of(HEADER), all.stream().map(ListAll::rowOf)).toList());
+            }
+            out().flush();
+            gaps.forEach(gap -> complain(gap.toString()));
+            return Exit.OK;
+        }
+
+        private static List<String> missingLogs(final TopicInfo topic, final List<TopicGap> gaps)
+        {
+            return gaps.stream().filter(gap -> gap.topic().equals(topic.name()))
+                .flatMap(gap -> gap.missingLogs().stream()).toList();
+        }
+
+        private static List<String> rowOf(final TopicInfo topic)
+        {
+            return List.of(topic.name(), Integer.toString(topic.partitions()),
+                Integer.toString(topic.options().replicas()), LogSettings.retentionOf(topic.options()));
+        }
+    }
+
+    @Command(name = "repair", description = "Replaces the dropped logs of a topic with empty ones.")
+    static final class Repair extends TopicsTool
+    {
+        @Parameters(paramLabel = "TOPIC", description = TOPIC)
+        private String name;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            final List<String> created = await(topics.repair(name));
+            if (created.isEmpty())
+            {
+                out().println("the topic " + name + " lacks no log");
+                return Exit.OK;
+            }
+            out().println("created empty logs: " + String.join(", ", created) + ". What they held before is lost.");
+            out().println(created.contains(new TopicLogs(name).groups()) ?
+                "All groups have lost their offsets, and begin at their configured start." :
+                "For each group, stop its consumers and run 'synod group reset " + name + " GROUP --to-unread'.");
+            out().println("Applications must open the topic again.");
+            return Exit.OK;
+        }
+    }
+
+    @Command(name = "drop", description = "Deletes a topic with all its records and consumer groups.")
+    static final class Drop extends TopicsTool
+    {
+        @Parameters(paramLabel = "TOPIC", description = TOPIC)
+        private String name;
+
+        @Override
+        int run(final Topics topics) throws InterruptedException
+        {
+            await(topics.drop(name));
+            out().println("dropped the topic " + name);
+            return Exit.OK;
+        }
+    }
+}

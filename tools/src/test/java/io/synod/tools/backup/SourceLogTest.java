@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.backup;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.messaging.AtomicAppender;
+import io.synod.topics.format.TopicLogs;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.MemberStatus.Role;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** The order in which logs are copied, and the members that are asked for them. */
+final class SourceLogTest
+{
+    private static LogInfo log(final String name, final LogOptions options)
+    {
+        return new LogInfo(name, 2, options, List.of(0), LogInfo.State.LIVE);
+    }
+
+    @Test
+    void offsetsAreCopiedBeforeThePartitionsOfAnAppendersTarget()
+    {
+        final LogOptions target = LogOptions.defaults().withMachine(new AtomicAppender.TargetKind().name());
+        final List<LogInfo> byName = List.of(log("a/0", LogOptions.defaults()), log("b/0", target),
+            log("b/groups", LogOptions.defaults().withMachine(TopicLogs.GROUPS_KIND)),
+            log("xa", LogOptions.defaults().withMachine("store")));
+
+        assertEquals(List.of("b/groups", "xa", "a/0", "b/0"),
+            byName.stream().sorted(Comparator.comparing(log -> SourceLog.Rank.of(log.id(), log.options())))
+                .map(LogInfo::name).toList());
+    }
+
+    private static MemberStatus status(final Role role, final long decided, final long accepted)
+    {
+        final MemberStatus status = new MemberStatus();
+        status.role = role.ordinal();
+        status.decidedThrough = decided;
+        status.acceptedThrough = accepted;
+        return status;
+    }
+
+    @Test
+    void aFollowerIsAskedFirstForAllThatTheLeaderHasAccepted()
+    {
+        final SourceState state = new SourceState(new TreeMap<>(Map.of(0, status(Role.FOLLOWER, 5, 5),
+            1, status(Role.LEADER, 9000, 9002), 2, status(Role.FOLLOWER, 8990, 9000))), true, 0, null);
+
+        assertEquals(List.of(2, 1, 0), state.candidates());
+        assertEquals(9002, state.leastSlot());
+    }
+
+    @Test
+    void withoutALeaderTheMostAdvancedReplicaIsAskedFirst()
+    {
+        final SourceState state = new SourceState(
+            new TreeMap<>(Map.of(0, status(Role.FOLLOWER, 7, 9), 1, status(Role.FOLLOWER, 8, 8))), false, 0, null);
+
+        assertEquals(List.of(1, 0), state.candidates());
+        assertEquals(8, state.leastSlot());
+    }
+}
