@@ -39,7 +39,8 @@
     </scm>
 
     <modules>
-        <module>tools/testkit</module>
+        <module>api</module>
+        <module>testkit</module>
         <module>codecs</module>
         <module>paxos-core</module>
         <module>log-store</module>
@@ -113,6 +114,7 @@
         <!-- Javadoc of other artifacts, for the profile "release". Unpack it beside each other, each into a directory
              with the name of its artifact: then the pages lead to each other. -->
         <synod.links/>
+        <synod.linkApi>-linkoffline ../synod-api '${maven.multiModuleProjectDirectory}/api/target/reports/apidocs'</synod.linkApi>
         <synod.linkCore>-linkoffline ../synod-paxos-core '${maven.multiModuleProjectDirectory}/paxos-core/target/reports/apidocs'</synod.linkCore>
         <synod.linkJournal>-linkoffline ../synod-log-store '${maven.multiModuleProjectDirectory}/log-store/target/reports/apidocs'</synod.linkJournal>
         <synod.linkTransport>-linkoffline ../synod-transport-aeron '${maven.multiModuleProjectDirectory}/transport-aeron/target/reports/apidocs'</synod.linkTransport>
@@ -150,6 +152,11 @@
 
     <dependencyManagement>
         <dependencies>
+            <dependency>
+                <groupId>io.synod</groupId>
+                <artifactId>synod-api</artifactId>
+                <version>${project.version}</version>
+            </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
                 <artifactId>synod-testkit</artifactId>

@@ -16,7 +16,7 @@
         <synod.moduleName>io.synod.partitions</synod.moduleName>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <synod.publicSources>io/synod/topics/*.java,io/synod/messaging/*.java,io/synod/transactions/*.java</synod.publicSources>
-        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>
     </properties>
 
     <dependencies>

@@ -14,10 +14,15 @@
 
     <properties>
         <synod.moduleName>io.synod.core</synod.moduleName>
-        <synod.publicSources>io/synod/annotation/*.java,io/synod/failure/*.java,io/synod/protocol/ConfigException.java,io/synod/protocol/InvariantViolation.java,io/synod/protocol/Proposal.java,io/synod/quorum/Membership.java,io/synod/quorum/Quorum.java,io/synod/replica/ReplicaConfig.java,io/synod/role/Limits.java,io/synod/role/Timing.java</synod.publicSources>
+        <synod.publicSources>io/synod/protocol/ConfigException.java,io/synod/protocol/InvariantViolation.java,io/synod/protocol/Proposal.java,io/synod/quorum/Membership.java,io/synod/quorum/Quorum.java,io/synod/replica/ReplicaConfig.java,io/synod/role/Limits.java,io/synod/role/Timing.java</synod.publicSources>
+        <synod.links>${synod.linkApi}</synod.links>
     </properties>
 
     <dependencies>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-api</artifactId>
+        </dependency>
         <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>

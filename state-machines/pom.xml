@@ -17,7 +17,7 @@
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With records that Javadoc hides: on JDK 17 it fails on a type inside a record that it was not given. -->
         <synod.publicSources>io/synod/machines/*.java,io/synod/store/*.java,io/synod/recipes/*.java,io/synod/map/*.java,io/synod/tree/TreeMachine.java,io/synod/tree/Applied.java,io/synod/tree/NodeChange.java</synod.publicSources>
-        <synod.links>${synod.linkCore},${synod.linkNode}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode}</synod.links>
         <!-- What Chronicle Map needs opened, as the Javadoc of MapMachine says. -->
         <synod.mapFlags>--add-opens java.base/java.lang=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/jdk.internal.ref=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --add-opens jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</synod.mapFlags>
     </properties>

@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.connections</synod.moduleName>
         <synod.publicSources>io/synod/connections/PemFiles.java</synod.publicSources>
-        <synod.links>${synod.linkCore}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore}</synod.links>
         <netty.version>4.2.22.Final</netty.version>
     </properties>
 

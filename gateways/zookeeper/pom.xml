@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.zookeeper</synod.moduleName>
         <synod.publicSources>io/synod/zookeeper/GatewayConfig.java,io/synod/zookeeper/ZooKeeperGateway.java</synod.publicSources>
-        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode},${synod.linkMachines}</synod.links>
         <!-- classfile: ZooKeeper's classes have annotations that come with no jar. -->
         <synod.lint>-Xlint:all,-processing,-options,-serial,-classfile</synod.lint>
         <netty.version>4.2.22.Final</netty.version>

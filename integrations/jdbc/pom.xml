@@ -17,7 +17,7 @@
         <synod.moduleName>io.synod.jdbc</synod.moduleName>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <synod.publicSources>io/synod/jdbc/*.java</synod.publicSources>
-        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
     </properties>
 
     <dependencies>

@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.micrometer</synod.moduleName>
         <synod.publicSources>io/synod/micrometer/SynodMetrics.java</synod.publicSources>
-        <synod.links>${synod.linkNode}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkNode}</synod.links>
         <micrometer.version>1.18.0</micrometer.version>
     </properties>
 

@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.spring</synod.moduleName>
         <synod.publicSources>io/synod/spring/*.java</synod.publicSources>
-        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- Spring binds properties by parameter name. -->
         <maven.compiler.parameters>true</maven.compiler.parameters>

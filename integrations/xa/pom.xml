@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.xa</synod.moduleName>
         <synod.publicSources>io/synod/xa/SynodXa.java,io/synod/xa/StoreBranch.java,io/synod/xa/XaStatus.java,io/synod/xa/XaMetrics.java</synod.publicSources>
-        <synod.links>${synod.linkNode},${synod.linkMachines}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkNode},${synod.linkMachines}</synod.links>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <narayana.version>7.3.4.Final</narayana.version>
         <micrometer.version>1.18.0</micrometer.version>

@@ -22,6 +22,11 @@
         <dependencies>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-api</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-testkit</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -13,7 +13,7 @@ class JavadocPagesTest
     @Test
     void noApiSignatureNeedsAnInternalType() throws Exception
     {
-        assertEquals("", ApiSources.leaks("../paxos-core", "../log-store", "../transport-aeron", "."),
+        assertEquals("", ApiSources.leaks("../api", "../paxos-core", "../log-store", "../transport-aeron", "."),
             "add the type to synod.publicSources in its module's pom.xml, or mark the method @Internal");
     }
 }

@@ -160,6 +160,14 @@ class HouseRulesTest
     }
 
     @Test
+    void catchesAPackageInTwoModules()
+    {
+        final List<Finding> findings = PackageRules.check(List.of(packageInfo("a"),
+            SourceFile.of("node/src/main/java/io/synod/a/package-info.java", HEADER + "package io.synod.a;\n")));
+        assertEquals("a package in two modules: io.synod.a", findings.get(0).rule());
+    }
+
+    @Test
     void namesTheLineAndWhatToDoInstead()
     {
         final SourceFile file = SourceFile.of(CORE, HEADER + "\n/* two\n lines */ int i = Math.random();\n");

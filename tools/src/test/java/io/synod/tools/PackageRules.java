@@ -56,6 +56,7 @@ final class PackageRules
         }
         findings.addAll(circlesOf(arrows));
         findings.addAll(withoutPackageInfo(mainFiles));
+        findings.addAll(splitPackages(mainFiles));
         return findings;
     }
 
@@ -116,6 +117,23 @@ final class PackageRules
             }
         }
         return false;
+    }
+
+    /** The module path rejects two jars that have the same package. */
+    private static List<Finding> splitPackages(final List<SourceFile> mainFiles)
+    {
+        final Map<String, String> modules = new TreeMap<>();
+        final List<Finding> findings = new ArrayList<>();
+        for (final SourceFile file : mainFiles)
+        {
+            final String first = modules.computeIfAbsent(file.packageName(), name -> file.module());
+            if (!first.equals(file.module()))
+            {
+                findings.add(new Finding(file.path(), 1, "a package in two modules: " + file.packageName(),
+                    "move the file to " + first + ", or to another package"));
+            }
+        }
+        return findings;
     }
 
     private static List<Finding> withoutPackageInfo(final List<SourceFile> mainFiles)

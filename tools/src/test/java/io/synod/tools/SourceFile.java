@@ -42,6 +42,12 @@ record SourceFile(String path, String text, String code)
         return path.startsWith("paxos-core/src/main/java/") && !path.contains("/io/synod/memory/");
     }
 
+    /** The directory of the module that a Java file belongs to. */
+    String module()
+    {
+        return path.substring(0, path.indexOf("/src/"));
+    }
+
     String fileName()
     {
         return path.substring(path.lastIndexOf('/') + 1);

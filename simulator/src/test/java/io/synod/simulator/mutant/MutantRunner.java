@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.OrderedLog;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.memory.BlockStorage;
@@ -39,6 +40,7 @@ import io.synod.transport.PeerAdapter;
  */
 public final class MutantRunner
 {
+    private static final Path API = Path.of("api", "src", "main", "java", "io", "synod");
     private static final Path CORE = Path.of("paxos-core", "src", "main", "java", "io", "synod");
     private static final Path NODE = Path.of("node", "src", "main", "java", "io", "synod");
     private static final Path STATE_MACHINES = Path.of("state-machines", "src", "main", "java", "io", "synod");
@@ -54,6 +56,7 @@ public final class MutantRunner
 
     /** One class of each place that classes come from. */
     private static final List<Class<?>> PLACES = List.of(
+        OrderedLog.class,
         Replica.class,
         MemoryJournal.class,
         MappedJournal.class,
@@ -169,7 +172,7 @@ public final class MutantRunner
     {
         try
         {
-            final Path path = Stream.of(CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, TRANSPORT, TOOLS)
+            final Path path = Stream.of(API, CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, TRANSPORT, TOOLS)
                 .map(place -> root.resolve(place).resolve(source))
                 .filter(Files::exists)
                 .findFirst()

@@ -4,8 +4,6 @@ package io.synod;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-import io.synod.protocol.ProducerDescriptor;
-
 /**
  * The options of {@link OrderedLog#openProducer}. Instances are immutable: each {@code with} method returns a copy, or
  * throws {@link IllegalArgumentException} for an invalid value.
@@ -13,6 +11,11 @@ import io.synod.protocol.ProducerDescriptor;
 public final class ProducerOptions
 {
     private static final long NEXT_EPOCH = 0;
+
+    // Members reject values above these limits.
+    private static final long MAX_START = 1L << 61;
+    private static final Duration MAX_EXPIRY = Duration.ofDays(366);
+
     private static final ProducerOptions DEFAULTS = new ProducerOptions(NEXT_EPOCH, 0, Duration.ofDays(7));
 
     private final long epoch;
@@ -61,8 +64,7 @@ public final class ProducerOptions
      */
     public ProducerOptions withExpiry(final Duration newExpiry)
     {
-        if (newExpiry.compareTo(Duration.ofMillis(1)) < 0 ||
-            newExpiry.compareTo(Duration.ofNanos(ProducerDescriptor.MAX_EXPIRY_NS)) > 0)
+        if (newExpiry.compareTo(Duration.ofMillis(1)) < 0 || newExpiry.compareTo(MAX_EXPIRY) > 0)
         {
             throw new IllegalArgumentException(
                 "a producer's expiry must be from 1 millisecond to 366 days, but is " + newExpiry);
@@ -72,7 +74,7 @@ public final class ProducerOptions
 
     private static long checked(final String what, final long value, final long least)
     {
-        if (value < least || value > ProducerDescriptor.MAX_START)
+        if (value < least || value > MAX_START)
         {
             throw new IllegalArgumentException(
                 "a producer's " + what + " must be from " + least + " to 2^61, but is " + value);

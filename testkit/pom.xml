@@ -7,10 +7,9 @@
         <groupId>io.synod</groupId>
         <artifactId>synod</artifactId>
         <version>${revision}</version>
-        <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>synod-testkit</artifactId>
-    <name>Synod: tools/testkit</name>
+    <name>Synod: testkit</name>
     <description>Internal: starts child JVMs and finds free ports, for the simulator, the demo and the benchmarks</description>
 
     <properties>
