@@ -16,6 +16,7 @@ import io.synod.node.SynodNode;
 import io.synod.tools.Processes.Run;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.PageToken;
+import io.synod.transport.keys.SaslLogin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -62,6 +63,12 @@ final class KeysCommandTest
             keys("client", "orders", "--from", cluster, "--may", "read", "--logs", "orders/", orders).exitCode());
         assertTrue(Files.readString(orders).contains("client orders read,logs=orders/\n"));
         assertRefusal("not the default log", keys("page-token", orders));
+        final SaslLogin login = SaslLogin.of(KeyFile.read(orders));
+        assertEquals("security.protocol=SASL_PLAINTEXT\nsasl.mechanism=SCRAM-SHA-256\nsasl.username=" + login.user() +
+            "\nsasl.password=" + login.password() + "\n", keys("sasl", orders).out());
+        assertTrue(keys("sasl", "--java", "--tls", orders).out().matches("(?s)security.protocol=SASL_SSL\n.*" +
+            "ScramLoginModule required username=\"" + login.user() + "\" password=\"" + login.password() + "\";\n"));
+        assertRefusal("has no user name and password", keys("sasl", cluster));
 
         Files.writeString(cluster, "# who may speak\n" + Files.readString(cluster));
         assertEquals(0, keys("renew", cluster).exitCode());

@@ -19,6 +19,7 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
 import io.synod.transport.keys.Party;
+import io.synod.transport.keys.SaslLogin;
 
 /** Creates and changes the key files that control access to a cluster. */
 @Command(
@@ -203,6 +204,36 @@ public final class KeysCommand extends CommandGroup
             throw new ConfigException("--hours " + hours + " must be at least 1");
         }
         out().println(PageToken.create(KeyFile.read(file), Instant.now().plus(Duration.ofHours(hours))));
+        return Exit.OK;
+    }
+
+    @Command(
+        name = "sasl",
+        mixinStandardHelpOptions = true,
+        versionProvider = ToolVersion.class,
+        description = "Prints the user name and password with which a Kafka client has the grants of a key file, as " +
+            "a configuration file for that client. They stop working when the key file does.")
+    int sasl(
+        @Option(
+            names = "--java",
+            description = "Prints the properties of the Java client and Kafka's tools. Default: the properties of " +
+                "kcat and other clients that use librdkafka.") final boolean isForJava,
+        @Option(names = "--tls", description = "For gateways that use TLS.") final boolean usesTls,
+        @Parameters(paramLabel = "FILE", description = "A client's credentials.") final Path file)
+    {
+        final SaslLogin login = SaslLogin.of(KeyFile.read(file));
+        out().println("security.protocol=" + (usesTls ? "SASL_SSL" : "SASL_PLAINTEXT"));
+        out().println("sasl.mechanism=SCRAM-SHA-256");
+        if (isForJava)
+        {
+            out().println("sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required " +
+                "username=\"" + login.user() + "\" password=\"" + login.password() + "\";");
+        }
+        else
+        {
+            out().println("sasl.username=" + login.user());
+            out().println("sasl.password=" + login.password());
+        }
         return Exit.OK;
     }
 
