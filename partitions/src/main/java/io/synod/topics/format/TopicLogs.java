@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics.format;
 
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import io.synod.LogInfo;
@@ -23,6 +26,8 @@ public record TopicLogs(String topic)
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
 
+    /** Starts the keys of the properties that all partitions share, and that can be altered like the retention. */
+    private static final String CONFIG = "topic.config.";
     private static final String PARTITIONS = "topic.partitions";
     private static final String INITIAL_PARTITIONS = "topic.initialPartitions";
     private static final String TOPIC_ID = "topic.id";
@@ -141,7 +146,7 @@ public record TopicLogs(String topic)
     /** The options of a partition, with the settings that all partitions share taken from other options. */
     public static LogOptions withSharedSettings(final LogOptions partition, final LogOptions shared)
     {
-        LogOptions options = partition.withReplicas(shared.replicas());
+        LogOptions options = withConfigs(partition, configsOf(shared)).withReplicas(shared.replicas());
         options = shared.retentionBytes().isPresent() ?
             options.withRetentionBytes(shared.retentionBytes().getAsLong()) : options.withoutRetentionBytes();
         options = shared.retentionAge().isPresent() ?
@@ -150,6 +155,35 @@ public record TopicLogs(String topic)
             options.withRetentionMaxBytes(shared.retentionMaxBytes().getAsLong()) : options.withoutRetentionMaxBytes();
         return shared.snapshotInterval().isPresent() ?
             options.withSnapshotInterval(shared.snapshotInterval().getAsLong()) : options;
+    }
+
+    /** The settings that a gateway has stored with a topic, by their names. */
+    public static SortedMap<String, String> configsOf(final LogOptions options)
+    {
+        final SortedMap<String, String> configs = new TreeMap<>();
+        options.properties().forEach((key, value) ->
+        {
+            if (key.startsWith(CONFIG))
+            {
+                configs.put(key.substring(CONFIG.length()), value);
+            }
+        });
+        return configs;
+    }
+
+    /** Replaces all properties that {@link #configsOf} returns. */
+    public static LogOptions withConfigs(final LogOptions options, final Map<String, String> configs)
+    {
+        LogOptions changed = options;
+        for (final String name : configsOf(options).keySet())
+        {
+            changed = changed.withoutProperty(CONFIG + name);
+        }
+        for (final Map.Entry<String, String> config : configs.entrySet())
+        {
+            changed = changed.withProperty(CONFIG + config.getKey(), config.getValue());
+        }
+        return changed;
     }
 
     /** The options of a log that is restored into the topic with this id. */
