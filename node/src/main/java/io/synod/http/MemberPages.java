@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -44,6 +45,7 @@ public final class MemberPages implements AutoCloseable
     /** Null while the member starts. */
     private volatile NodeProcess process;
     private volatile Supplier<ClusterView> cluster;
+    private volatile Consumer<MetricVisitor> numbers;
 
     private MemberPages(
         final int memberId, final String clusterName, final InetSocketAddress address, final PageAccess access)
@@ -91,17 +93,19 @@ public final class MemberPages implements AutoCloseable
     }
 
     /** Starts serving the data of a running member. The supplier returns the latest cluster view without blocking. */
-    public void show(final NodeProcess started, final Supplier<ClusterView> newCluster)
+    public void show(
+        final NodeProcess started, final Supplier<ClusterView> newCluster, final Consumer<MetricVisitor> newNumbers)
     {
+        numbers = newNumbers;
         cluster = newCluster;
         process = started;
     }
 
     /** The text of a member's {@code /metrics}. */
-    public static String metrics(final int memberId, final NodeProcess shown)
+    public static String metrics(final Consumer<MetricVisitor> source)
     {
         final MetricsPage page = new MetricsPage();
-        MemberNumbers.visit(memberId, shown, page);
+        source.accept(page);
         return page.process().toString();
     }
 
@@ -149,7 +153,7 @@ public final class MemberPages implements AutoCloseable
         }
         else
         {
-            PageServer.send(exchange, PageServer.OK, MetricsPage.TYPE, metrics(memberId, shown));
+            PageServer.send(exchange, PageServer.OK, MetricsPage.TYPE, metrics(numbers));
         }
     }
 

@@ -6,8 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
@@ -43,8 +46,10 @@ import io.synod.process.NodeProcess;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.FieldRules;
+import io.synod.transport.aeron.KeyFileState;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Party;
 
 /**
@@ -71,6 +76,7 @@ public final class SynodNode extends FutureLog
     private final LogFutures futures;
     private final LogConnector connector;
     private final ClusterLogs logs;
+    private final List<Consumer<MetricVisitor>> addedMetrics = new CopyOnWriteArrayList<>();
     /** Null without the option {@code namedLogs}. */
     private volatile NodeCatalog catalog;
     /** Created on first use. */
@@ -183,7 +189,7 @@ public final class SynodNode extends FutureLog
         }
         if (pages != null)
         {
-            pages.show(node.process, node.watch);
+            pages.show(node.process, node.watch, node::visitAll);
         }
         if (machine != null && machine.limit() != null)
         {
@@ -502,7 +508,7 @@ public final class SynodNode extends FutureLog
     public String metrics()
     {
         handles.refuseIfClosed();
-        return MemberPages.metrics(config.memberId(), process);
+        return MemberPages.metrics(this::visitAll);
     }
 
     /**
@@ -514,7 +520,28 @@ public final class SynodNode extends FutureLog
     public void visitMetrics(final MetricVisitor visitor)
     {
         handles.refuseIfClosed();
+        visitAll(visitor);
+    }
+
+    private void visitAll(final MetricVisitor visitor)
+    {
         MemberNumbers.visit(config.memberId(), process, visitor);
+        addedMetrics.forEach(source -> source.accept(visitor));
+    }
+
+    /** Adds the metrics of a gateway to this member's, until the returned action is run. */
+    @Internal
+    public Runnable addMetrics(final Consumer<MetricVisitor> source)
+    {
+        addedMetrics.add(source);
+        return () -> addedMetrics.remove(source);
+    }
+
+    /** Returns what this member last loaded from its key file, for a gateway that authenticates clients. */
+    @Internal
+    public Optional<Keys> currentKeys()
+    {
+        return Optional.ofNullable(process.driver().keyFile()).map(KeyFileState::keys);
     }
 
     /**
