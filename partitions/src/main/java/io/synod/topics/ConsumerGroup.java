@@ -21,8 +21,6 @@ import io.synod.PositionException;
 import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.store.Condition;
-import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
@@ -197,8 +195,8 @@ public final class ConsumerGroup
         final String action = verb + " " + this;
         try (Store store = Store.on(topic.groupsLog()))
         {
-            final TxnResult result = topic.await(() -> store.commit(Txn.when(isEmpty(keys.live()),
-                isEmpty(keys.holds())).then(steps).otherwise(Op.list(keys.holds()))), action);
+            final TxnResult result = topic.await(() -> store.commit(Txn.when(GroupKeys.isEmpty(keys.live()),
+                GroupKeys.isEmpty(keys.holds())).then(steps).otherwise(Op.list(keys.holds()))), action);
             if (!result.succeeded())
             {
                 throw new SynodException(Reason.REJECTED, "cannot " + action + (result.results().get(0).count() > 0 ?
@@ -209,19 +207,19 @@ public final class ConsumerGroup
         }
     }
 
-    private static Condition isEmpty(final KeyRange range)
-    {
-        return Condition.of(range, Condition.Property.VERSION, Condition.Relation.EQUAL, 0);
-    }
-
     /**
      * Stores the start for all partitions at once, so that it does not depend on when a consumer claims them. In a
      * group that has begun, the start does not apply to added partitions.
      */
     void createIfAbsent(final Start start) throws InterruptedException
     {
+        final StoredGroups found = read("join");
+        if (!found.kafkaMembers(keys).members().isEmpty())
+        {
+            throw Futures.failure("join " + this, GroupMember.usedByKafkaClients());
+        }
         final Set<Integer> stored =
-            read("join").offsets().stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());
+            found.offsets().stream().map(StoredGroups.Entry::partition).collect(Collectors.toSet());
         final int initial = topic.initialPartitions();
         final int[] missing = stored.isEmpty() ?
             topic.allPartitions() : IntStream.range(0, initial).filter(each -> !stored.contains(each)).toArray();

@@ -187,7 +187,23 @@ final class GroupMember
     {
         lease = granted;
         granted.addListener(readers::wake);
-        send(store.put(keys.consumer(granted.id()), name(), granted), revision -> isRebalanceDue = true);
+        send(store.commit(Txn.when(Condition.isMissing(keys.kafkaMembers()))
+            .then(Op.put(keys.consumer(granted.id()), name()).withLease(granted))), this::onRegistered);
+    }
+
+    private void onRegistered(final TxnResult result)
+    {
+        isRebalanceDue = true;
+        if (!result.succeeded())
+        {
+            onFailure(usedByKafkaClients());
+        }
+    }
+
+    static SynodException usedByKafkaClients()
+    {
+        return new SynodException(Reason.REJECTED, "Kafka clients are consuming in this group, and native consumers " +
+            "cannot share its partitions with them. Close them first, or use another group name");
     }
 
     private byte[] name()

@@ -21,8 +21,10 @@ import io.synod.store.Txn;
  * offsets/GROUP/PARTITION       the next sequence to process, in decimal; 0 for the oldest retained record
  * offsets/GROUP/PARTITION/at    the offset as a LogPosition, followed by "+" if it may be ahead of the partition
  * offsets/GROUP/PARTITION/errors  the {@link PartitionErrors}, if there have been any
+ * offsets/GROUP/PARTITION/metadata  a sequence, a space, and the text that a Kafka client has committed with it
  * live/GROUP/consumers/LEASE+   a consumer's name; has its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
+ * live/GROUP/kafka              the {@link KafkaMembers}; has their coordinator's lease, and excludes other consumers
  * holds/GROUP/PARTITION         any value. While it exists, no consumer can claim the partition
  * </pre>
  * A hold lets a prepared transaction commit an offset after its consumer has died. Release 0.1.0 reads and writes only
@@ -75,6 +77,16 @@ public record GroupKeys(String group)
         return offset(partition) + "/errors";
     }
 
+    public String metadata(final int partition)
+    {
+        return offset(partition) + "/metadata";
+    }
+
+    public String kafkaMembers()
+    {
+        return LIVE + group + "/kafka";
+    }
+
     /** The consumers and the owners. */
     public KeyRange live()
     {
@@ -119,6 +131,20 @@ public record GroupKeys(String group)
             Op.put(position(partition), ascii(offset.position() + (offset.mayBeAhead() ? AHEAD : ""))));
     }
 
+    /** The step that stores a Kafka client's text for the offset with this sequence. */
+    public Op putMetadata(final int partition, final long sequence, final String text)
+    {
+        return text.isEmpty() ? Op.delete(metadata(partition)) :
+            Op.put(metadata(partition), (sequence + " " + text).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The step that deletes all keys of one partition's offset. */
+    public Op deleteOffset(final int partition)
+    {
+        return Txn.of(Op.delete(offset(partition)), Op.delete(position(partition)), Op.delete(errors(partition)),
+            Op.delete(metadata(partition)));
+    }
+
     /** The step that stores an offset, unless the partition has one. */
     public Op putOffsetIfAbsent(final int partition, final GroupOffset offset)
     {
@@ -128,7 +154,12 @@ public record GroupKeys(String group)
     /** Holds if the group has no offset: it has not begun, or was deleted. */
     public Condition hasNoOffsets()
     {
-        return Condition.of(offsets(), Condition.Property.VERSION, Condition.Relation.EQUAL, 0);
+        return isEmpty(offsets());
+    }
+
+    public static Condition isEmpty(final KeyRange range)
+    {
+        return Condition.of(range, Condition.Property.VERSION, Condition.Relation.EQUAL, 0);
     }
 
     /**

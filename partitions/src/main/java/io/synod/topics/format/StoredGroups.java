@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,7 @@ public final class StoredGroups
     private static final Pattern OFFSET = Pattern.compile(GroupKeys.OFFSETS + "([^/]+)/(0|[1-9][0-9]{0,3})");
 
     private final Map<String, KeyValue> stored = new HashMap<>();
+    private final Map<GroupKeys, KafkaMembers> kafkaMembers = new HashMap<>();
 
     /** The offset of one group in one partition, and the revision at which it was stored. */
     public record Entry(GroupKeys keys, int partition, GroupOffset offset, long revision)
@@ -88,8 +90,23 @@ public final class StoredGroups
     public List<String> consumers(final GroupKeys keys)
     {
         final String prefix = keys.consumerPrefix();
-        return stored.values().stream().filter(each -> each.key().startsWith(prefix))
-            .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::text).toList();
+        return Stream.concat(kafkaMembers(keys).names().stream(),
+            stored.values().stream().filter(each -> each.key().startsWith(prefix))
+            .sorted(Comparator.comparingLong(KeyValue::created)).map(KeyValue::text)).toList();
+    }
+
+    public KafkaMembers kafkaMembers(final GroupKeys keys)
+    {
+        return kafkaMembers.computeIfAbsent(keys, absent -> Optional.ofNullable(stored.get(keys.kafkaMembers()))
+            .map(key -> KafkaMembers.decode(key.text())).orElse(KafkaMembers.NONE));
+    }
+
+    /** The text that a Kafka client has committed with an offset; empty if the offset has moved since. */
+    public String metadata(final Entry entry)
+    {
+        final KeyValue key = stored.get(entry.keys.metadata(entry.partition));
+        final String prefix = entry.offset.sequence() + " ";
+        return key != null && key.text().startsWith(prefix) ? key.text().substring(prefix.length()) : "";
     }
 
     /** The errors of a group in a partition. Release 0.1.0 moves an offset without withdrawing a failure. */
@@ -126,6 +143,6 @@ public final class StoredGroups
     public String owner(final GroupKeys keys, final int partition)
     {
         final KeyValue owner = stored.get(keys.owner(partition));
-        return owner == null ? "" : owner.text();
+        return owner == null ? kafkaMembers(keys).owner(partition).orElse("") : owner.text();
     }
 }
