@@ -12,6 +12,7 @@ import io.synod.protocol.Role;
 import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.server.ClientService;
+import io.synod.server.MachineResponses;
 import io.synod.transport.DigestAdapter;
 import io.synod.transport.DigestEncoder;
 import io.synod.transport.FrameSink;
@@ -75,7 +76,7 @@ public final class MachineHost
     }
 
     /**
-     * Submits a query. The answer goes to {@link ClientService#onMachineAnswer}.
+     * Submits a query. The answer goes to {@link MachineResponses#onMachineAnswer}.
      *
      * @param leastSequence the sequence that the state must include, or a code of {@code MachineReplies}.
      * @param text          the query, which is copied.
@@ -207,7 +208,7 @@ public final class MachineHost
         final int offset,
         final int length)
     {
-        service.onMachineAnswer(connectionId, nonce, result, answer, offset, length);
+        service.machineResponses().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
     }
 
     /** Returns false if the client's queue is full, and the answer is then delivered again. */
@@ -224,7 +225,7 @@ public final class MachineHost
         final long third = header.getLong(index + 16);
         if (type == ApplierMailbox.RESULT)
         {
-            return service.onResult(first, second, third, answer, offset, length);
+            return service.machineResponses().onResult(first, second, third, answer, offset, length);
         }
         queries.onAnswer(first, second, third, answer, offset, length);
         return true;

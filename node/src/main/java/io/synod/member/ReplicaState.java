@@ -352,7 +352,7 @@ final class ReplicaState
         metrics.set(Metric.COMMANDS, service.commands());
         metrics.set(Metric.CONNECTIONS, service.connectionCount());
         metrics.set(Metric.SESSIONS, replica.sessions().openSessions());
-        metrics.set(Metric.JOURNAL_FULL, service.isJournalFull() ? 1 : 0);
+        metrics.set(Metric.JOURNAL_FULL, replica.isJournalFull() ? 1 : 0);
         metrics.set(Metric.REFUSED_CLIENTS, service.refusedClients());
         metrics.set(Metric.HELD_CLIENTS, service.heldClients());
         metrics.set(Metric.REFUSED_FRAMES, peerAdapter.refused() + requestAdapter.refused());
@@ -472,7 +472,8 @@ final class ReplicaState
         {
             if (mailbox == null)
             {
-                service.onMachineAnswer(connectionId, sessionId, MachineReplies.NO_MACHINE, NOTHING, 0, 0);
+                service.machineResponses().onMachineAnswer(
+                    connectionId, sessionId, MachineReplies.NO_MACHINE, NOTHING, 0, 0);
             }
             else
             {
@@ -499,7 +500,7 @@ final class ReplicaState
         {
             if (host == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
             {
-                service.onMachineAnswer(connectionId, nonce,
+                service.machineResponses().onMachineAnswer(connectionId, nonce,
                     host == null ? MachineReplies.NO_MACHINE : MachineReplies.FAILED, NOTHING, 0, 0);
             }
             else

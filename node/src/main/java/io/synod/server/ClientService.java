@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.server;
 
-import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
@@ -18,18 +16,15 @@ import io.synod.session.Claimant;
 import io.synod.session.ProducerClaim;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
-import io.synod.transport.client.AnswerPart;
-import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
-import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * Serves a member's clients: passes their requests to the replica, and sends the replies. It keeps no list of pending
- * commands. A command is acknowledged once the session table at {@code decidedThrough} has it, so nothing has to be
- * undone when leadership is lost. Other requests that need a log entry are {@link PendingProposal}s. Runs on the
- * replica thread, with no sockets and no clock.
+ * Dispatches the requests of a member's clients: commands to {@link ClientAppends}, other requests that need a log
+ * entry to a {@link PendingProposal}, and subscriptions to {@link Feeds}. It keeps no list of pending commands. A
+ * command is acknowledged once the session table at {@code decidedThrough} has it, so nothing has to be undone when
+ * leadership is lost. Runs on the replica thread, with no sockets and no clock.
  */
 public final class ClientService implements RequestInbox
 {
@@ -46,11 +41,10 @@ public final class ClientService implements RequestInbox
     private final StartLookups starts;
     private final LeaderNews leaderNews;
     private final ClientPaces paces;
-    private final Consumer<String> heldBack;
-    private final Substitutes.Check admission;
+    private final ClientAppends appends;
+    private final MachineResponses machineResponses;
     private final boolean isNamedLog;
     private long nowNs;
-    private long commands;
 
     /**
      * Starts without clients.
@@ -76,9 +70,8 @@ public final class ClientService implements RequestInbox
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
         paces = clients.paces;
-        heldBack = services::onHeldBack;
-        admission = (buffer, offset, length) ->
-            Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
+        appends = new ClientAppends(replica, config.maxInFlight(), links, connections, services, watch, replies);
+        machineResponses = new MachineResponses(replica, connections, services);
         isNamedLog = links.isNamedLog();
         if (isNamedLog)
         {
@@ -95,7 +88,10 @@ public final class ClientService implements RequestInbox
     {
         nowNs = now;
         connections.onTime(nowNs);
-        tellLeadership();
+        if (leaderNews.pollChange())
+        {
+            connections.wakeAll();
+        }
         return watch.work(nowNs) + starts.work() + connections.tell(replies, replica.isJournalFull());
     }
 
@@ -110,14 +106,6 @@ public final class ClientService implements RequestInbox
         // Often enough that the timeouts do not mistake the sleep for a process pause, which would reset them.
         return watchesSessions || connections.size() > 0 ?
             config.sessionTimeoutNs() / STEPS_PER_TIMEOUT : Replica.UNTIL_WOKEN;
-    }
-
-    private void tellLeadership()
-    {
-        if (leaderNews.pollChange())
-        {
-            connections.wakeAll();
-        }
     }
 
     /** Sets the clients' rate limits, which cover all logs together. Only log 0 sets them. */
@@ -142,7 +130,7 @@ public final class ClientService implements RequestInbox
 
     public long commands()
     {
-        return commands;
+        return appends.commands();
     }
 
     public long refusedClients()
@@ -150,9 +138,9 @@ public final class ClientService implements RequestInbox
         return connections.refusedClients();
     }
 
-    public boolean isJournalFull()
+    public MachineResponses machineResponses()
     {
-        return replica.isJournalFull();
+        return machineResponses;
     }
 
     /**
@@ -203,7 +191,7 @@ public final class ClientService implements RequestInbox
     {
         // Keep the session alive even if the connection is unknown here: the client has to connect again first.
         watch.onHeard(sessionId, nowNs);
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
             connection.isStateDue = true;
@@ -211,7 +199,7 @@ public final class ClientService implements RequestInbox
             final boolean isLate = replies.isClosed(sessionId) && replica.sessions().isOpen(connection.sessionId);
             if (sessionId > 0 && !isLate)
             {
-                use(connection, sessionId);
+                connections.use(connection, sessionId, replies);
                 connection.isClosedDue |= replies.isClosed(sessionId);
                 if (!replies.isClosed(sessionId))
                 {
@@ -220,35 +208,6 @@ public final class ClientService implements RequestInbox
             }
             connections.wake(connection);
         }
-    }
-
-    /**
-     * A closed session has no owner any more, so any client can name it, while the state machine may not yet have
-     * answered its last commands. Those replies must not follow the session to another connection.
-     */
-    private void use(final Connection connection, final long sessionId)
-    {
-        if (sessionId != connection.sessionId)
-        {
-            connections.use(connection, sessionId);
-            if (!replies.isClosed(sessionId))
-            {
-                connections.sendRepliesTo(connection);
-            }
-        }
-    }
-
-    /** Records activity on a connection, and returns it; null if it is unknown. */
-    private Connection heard(final long connectionId)
-    {
-        return connections.heard(connectionId);
-    }
-
-    /** As {@link #heard}, but also null for a client that was refused. */
-    private Connection served(final long connectionId)
-    {
-        final Connection connection = heard(connectionId);
-        return connection == null || connection.refusal != Refusals.NONE ? null : connection;
     }
 
     private void request(final Connection connection, final PendingProposal request, final LongPredicate holds)
@@ -267,7 +226,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onOpenSession(final long connectionId, final long nonce)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             final long owner = services.sessionOwner();
@@ -280,7 +239,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onOpenProducer(final long connectionId, final long nonce, final ProducerClaim claim)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             final ProducerOpening opening = new ProducerOpening(replica, services, claim, nowNs);
@@ -294,7 +253,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onSavePosition(final long connectionId, final long nonce, final String name, final long nextSequence)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             final Claimant claimant = services.claimant();
@@ -305,7 +264,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onAssignSubscription(final long connectionId, final long nonce, final String name, final String owner)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             requestPosition(connection, nonce, name, () -> positions.assign(name, owner));
@@ -323,7 +282,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onChangeMember(final long connectionId, final long nonce, final MemberOrder order)
     {
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
             request(connection, new PendingProposal(Kind.MEMBERS, nonce, () -> services.changeMember(order),
@@ -340,7 +299,7 @@ public final class ClientService implements RequestInbox
         final int offset,
         final int length)
     {
-        return append(connectionId, sessionId, requestId, 1, buffer, offset, length);
+        return appends.append(connectionId, sessionId, requestId, 1, buffer, offset, length, nowNs);
     }
 
     @Override
@@ -353,125 +312,16 @@ public final class ClientService implements RequestInbox
         final int length)
     {
         final int count = CommandList.count(list, offset, length);
-        return append(connectionId, sessionId, requestId, count, list, offset, length);
-    }
-
-    /** The bytes are a {@link CommandList} if there are several commands. */
-    private boolean append(
-        final long connectionId,
-        final long sessionId,
-        final long requestId,
-        final int count,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
-    {
-        final Connection connection = served(connectionId);
-        if (connection == null)
-        {
-            return true;
-        }
-        use(connection, sessionId);
-        connection.lead(replica.leaderBallot(), requestId);
-        if (connection.dropped.drops(requestId, nowNs))
-        {
-            return true;
-        }
-        // Retransmitted commands have already been counted.
-        final boolean isPaced =
-            !paces.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
-        if (isPaced && !paces.mayAppend(services.client(), nowNs, heldBack))
-        {
-            return onNoCapacity(connection, requestId);
-        }
-        final long result = requestId > connection.ackedThrough + config.maxInFlight() ?
-            replies.tooMany(connection, sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
-            offerAll(connection, requestId, buffer, offset, length);
-        if (result > 0)
-        {
-            commands += count;
-            if (isPaced)
-            {
-                paces.onAppended(services.client(), count, length, nowNs);
-            }
-            if (requestId > connection.takenThrough)
-            {
-                connection.dropped.clear();
-            }
-            connection.takenThrough = Math.max(connection.takenThrough, requestId + count - 1);
-            // If an acknowledged request comes again, the acknowledgement was lost: send it again.
-            connection.ackedThrough = Math.min(connection.ackedThrough, requestId - 1);
-            connections.wake(connection);
-            watch.onHeard(sessionId, nowNs);
-            return true;
-        }
-        return result == Proposal.WINDOW_FULL ?
-            onNoCapacity(connection, requestId) : onNotTaken(connection, sessionId, result);
-    }
-
-    /** Returns false if the command stays in its stream. */
-    private boolean onNoCapacity(final Connection connection, final long requestId)
-    {
-        watch.onHeard(connection.sessionId, nowNs);
-        if (isNamedLog)
-        {
-            connection.dropped.begin(Math.max(requestId, connection.takenThrough + 1), replica.decidedThrough(), nowNs);
-            connections.wake(connection);
-        }
-        return isNamedLog;
-    }
-
-    /** A rejection replaces the command in the log, so that a later leader cannot execute the rejected command. */
-    private long offer(
-        final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
-    {
-        final DirectBuffer refusal =
-            replica.role() == Role.LEADER ? services.refusalOf(buffer, offset, length) : null;
-        return refusal == null ? replica.offer(sessionId, requestId, buffer, offset, length) :
-            replica.offer(sessionId, requestId, refusal, 0, refusal.capacity());
-    }
-
-    private long offerAll(
-        final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
-    {
-        final DirectBuffer admitted =
-            replica.role() == Role.LEADER ? Substitutes.in(list, offset, length, admission) : list;
-        final long result = admitted == list ? replica.offerAll(connection.sessionId, requestId, list, offset, length) :
-            replica.offerAll(connection.sessionId, requestId, admitted, 0, admitted.capacity());
-        // Substitutes may be longer than the commands. The client cannot know that, and would resend them forever.
-        connection.isCloseWanted |= result == Proposal.TOO_LONG;
-        return result;
-    }
-
-    private boolean onNotTaken(final Connection connection, final long sessionId, final long result)
-    {
-        if (result == Proposal.NOT_LEADER || result == Proposal.HANDING_OVER || result == Proposal.TOO_LONG)
-        {
-            // The member's state names the leader and the limit on command length.
-            connection.isStateDue = true;
-        }
-        else if (result == Proposal.SESSION_UNKNOWN)
-        {
-            connection.isClosedDue |= replies.isClosed(sessionId);
-        }
-        else if (result == Proposal.REQUEST_GAP || result == Proposal.JOURNAL_FULL)
-        {
-            // The gap may come from an earlier request that did not fit into the journal.
-            connection.isStateDue |= replica.isJournalFull();
-            connection.isExpectedDue = true;
-            watch.onHeard(sessionId, nowNs);
-        }
-        connections.wake(connection);
-        return true;
+        return appends.append(connectionId, sessionId, requestId, count, list, offset, length, nowNs);
     }
 
     @Override
     public void onCloseSession(final long connectionId, final long sessionId)
     {
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
-            use(connection, sessionId);
+            connections.use(connection, sessionId, replies);
             connection.isCloseWanted = true;
             connections.wake(connection);
         }
@@ -480,7 +330,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onAskStatus(final long connectionId, final long nonce)
     {
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
             final MemberStatus status = new MemberStatus();
@@ -503,7 +353,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onAskPosition(final long connectionId, final long nonce, final String after)
     {
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
             // Under back pressure the response is dropped, and the client asks again.
@@ -514,7 +364,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onAskStart(final long connectionId, final long nonce, final long timeNs, final String name)
     {
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
             starts.onRequest(connection, nonce, timeNs, name);
@@ -530,7 +380,7 @@ public final class ClientService implements RequestInbox
         final int offset,
         final int length)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             services.askMachine(connectionId, nonce, leastSequence, query, offset, length);
@@ -540,7 +390,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onSubscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             feeds.subscribe(connectionId, subscriptionId, fromSequence);
@@ -550,7 +400,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
     {
-        if (served(connectionId) != null)
+        if (connections.served(connectionId) != null)
         {
             feeds.credit(connectionId, subscriptionId, byteLimit);
         }
@@ -559,7 +409,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onUnsubscribe(final long connectionId, final long subscriptionId)
     {
-        if (heard(connectionId) != null)
+        if (connections.heard(connectionId) != null)
         {
             feeds.unsubscribe(connectionId, subscriptionId);
         }
@@ -569,7 +419,7 @@ public final class ClientService implements RequestInbox
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
             feeds.backUp(connectionId, backupId, leastSlot, bytesPerSecond);
@@ -579,7 +429,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onTakeSnapshot(final long connectionId, final long nonce)
     {
-        final Connection connection = heard(connectionId);
+        final Connection connection = connections.heard(connectionId);
         if (connection != null)
         {
             connection.answers.sendSnapshotTaken(nonce, services.takeSnapshot(connectionId, nonce));
@@ -589,90 +439,11 @@ public final class ClientService implements RequestInbox
     @Override
     public void onAskAnswers(final long connectionId, final long sessionId, final long requestId)
     {
-        final Connection connection = served(connectionId);
+        final Connection connection = connections.served(connectionId);
         if (connection != null)
         {
-            use(connection, sessionId);
+            connections.use(connection, sessionId, replies);
             services.onRepliesAsked(connectionId, sessionId, requestId);
         }
-    }
-
-    /**
-     * Sends the state machine's reply to the client, if it is connected to this member. Queues it under back pressure.
-     *
-     * @param sequence the command's sequence; 0 if the replies up to this request are lost.
-     * @param buffer   copied before the call returns, unless the reply is longer than {@link
-     *                 io.synod.transport.client.MachineReplies#MAX_PART_LENGTH}: then it must never change.
-     * @param length   the reply's length; may be 0.
-     * @return false if the client's queue is full. The caller must then offer the same reply again before it applies
-     *     the next command.
-     */
-    public boolean onResult(
-        final long sessionId,
-        final long requestId,
-        final long sequence,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
-    {
-        return replica.role() != Role.LEADER ||
-            answer(connections.ofSession(sessionId), sessionId, requestId, sequence, buffer, offset, length);
-    }
-
-    /**
-     * Sends the state machine's answer to a query. If the client is gone or its queue is full, the answer is dropped,
-     * and the client asks again.
-     *
-     * @param result the last applied sequence, or a code of {@link io.synod.transport.client.MachineReplies}.
-     * @param buffer holds the answer, as in {@link ClientService#onResult}.
-     */
-    public void onMachineAnswer(
-        final long connectionId,
-        final long nonce,
-        final long result,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
-    {
-        final Connection connection = connections.find(connectionId);
-        if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length) &&
-            connection.version >= MachineReplies.PARTS_SINCE_VERSION)
-        {
-            // Queued after the answers that have filled the queue.
-            answer(connection, nonce, AnswerPart.QUERY, MachineReplies.AGAIN, buffer, offset, 0);
-        }
-    }
-
-    /**
-     * Sends or queues an answer of the state machine. Returns false if the client's queue is full. A client of an
-     * earlier release that cannot receive the answer gets an error code instead.
-     */
-    private boolean answer(
-        final Connection connection,
-        final long source,
-        final long requestId,
-        final long result,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
-    {
-        if (connection == null)
-        {
-            return true;
-        }
-        final boolean isTooLong = length > MachineReplies.MAX_PART_LENGTH;
-        final boolean isLost = requestId != AnswerPart.QUERY && result == WaitingReplies.LOST;
-        if (connection.version >= MachineReplies.PARTS_SINCE_VERSION || !isTooLong && !isLost)
-        {
-            return connections.answer(connection, source, requestId, result, buffer, offset, length);
-        }
-        if (isTooLong)
-        {
-            services.onReplyRefused();
-        }
-        final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
-        // Version 0 has no message for this, and its clients do not wait for answers.
-        return connection.version == 0 ||
-            connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
     }
 }

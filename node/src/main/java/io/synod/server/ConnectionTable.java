@@ -71,6 +71,13 @@ final class ConnectionTable
         return connection;
     }
 
+    /** As {@link #heard}, but also null for a client that was refused. */
+    Connection served(final long connectionId)
+    {
+        final Connection connection = heard(connectionId);
+        return connection == null || connection.refusal != Refusals.NONE ? null : connection;
+    }
+
     /** Null if the client is gone. */
     Connection find(final long connectionId)
     {
@@ -161,17 +168,22 @@ final class ConnectionTable
         return isTaken;
     }
 
-    /** The client uses this session from now on. */
-    void use(final Connection connection, final long sessionId)
+    /**
+     * The client uses this session from now on, and gets the state machine's replies for it unless it is closed. A
+     * closed session has no owner, so any client can name it, while the state machine may not yet have answered its
+     * last commands. Those replies must not follow the session to another connection.
+     */
+    void use(final Connection connection, final long sessionId, final DueReplies replies)
     {
-        bySession.remove(connection.sessionId, connection);
-        connection.use(sessionId);
-    }
-
-    /** The state machine's replies for the connection's session go to this connection from now on. */
-    void sendRepliesTo(final Connection connection)
-    {
-        bySession.put(connection.sessionId, connection);
+        if (sessionId != connection.sessionId)
+        {
+            bySession.remove(connection.sessionId, connection);
+            connection.use(sessionId);
+            if (!replies.isClosed(sessionId))
+            {
+                bySession.put(sessionId, connection);
+            }
+        }
     }
 
     private void add(final Connection connection)

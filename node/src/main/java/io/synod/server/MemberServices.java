@@ -132,7 +132,7 @@ public interface MemberServices
     }
 
     /**
-     * Asks the state machine. The answer goes to {@link ClientService#onMachineAnswer}, now or later.
+     * Asks the state machine. The answer goes to {@link MachineResponses#onMachineAnswer}, now or later.
      *
      * @param leastSequence see {@link io.synod.transport.client.RequestOutbox#sendAskMachine}.
      * @param query      copied before the call returns.

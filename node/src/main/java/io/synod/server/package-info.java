@@ -4,11 +4,11 @@
  * the session table at {@code decidedThrough}.
  *
  * <pre>
- *   ClientService (requests) ----&gt; Replica
+ *   ClientService (requests) ----&gt; ClientAppends (commands) ---&gt; Replica
  *       |    \---&gt; SessionWatch ---&gt; Replica (expiry)
  *       |     \--&gt; PendingProposal (sessions, positions, membership changes) ---&gt; Replica
  *       v
- *   DueReplies (from what is decided) ---&gt; ReplyOutbox of each Connection
+ *   DueReplies (from what is decided) ---&gt; ReplyOutbox of each Connection &lt;--- MachineResponses
  * </pre>
  *
  * May import: replica, session, protocol, the transport's messages for clients.

@@ -6,7 +6,8 @@ import java.util.List;
 /** Mistakes between clients and the log, at either end: {@code docs/internals/protocol.md} 5. */
 final class ClientMutants
 {
-    private static final String DESK = "server/ClientService.java";
+    private static final String SERVICE = "server/ClientService.java";
+    private static final String APPENDS = "server/ClientAppends.java";
     private static final String ANSWERS = "server/DueReplies.java";
     private static final String PROPOSAL = "server/PendingProposal.java";
     private static final String WATCH = "server/SessionWatch.java";
@@ -17,7 +18,7 @@ final class ClientMutants
 
     static final List<Mutant> ALL = List.of(
         // The member's service.
-        Mutant.of("A command is acknowledged before it is decided", "5, I14; history 28", DESK,
+        Mutant.of("A command is acknowledged before it is decided", "5, I14; history 28", APPENDS,
             "            commands += count;\n",
             "            commands += count;\n            final io.synod.transport.client.AckRuns early = " +
                 "new io.synod.transport.client.AckRuns().start(sessionId, 1);\n" +
@@ -25,7 +26,7 @@ final class ClientMutants
         Mutant.of("A session is judged by a table that has not come to its opening", "5, I14", ANSWERS,
             "return sessionId <= replica.decidedThrough() && !replica",
             "return !replica"),
-        Mutant.of("A retry of what was acknowledged is not acknowledged again", "5, V3", DESK,
+        Mutant.of("A retry of what was acknowledged is not acknowledged again", "5, V3", APPENDS,
             "            connection.ackedThrough = Math.min(connection.ackedThrough, requestId - 1);\n",
             ""),
         Mutant.of("What was answered under another ballot counts on", "5, V3", "server/Connection.java",
@@ -42,9 +43,9 @@ final class ClientMutants
         Mutant.of("A session that was just opened counts as silent since the leadership began", "5, V5", WATCH,
             "heardNs.putIfAbsent(sessionId, nowNs);",
             "heardNs.putIfAbsent(sessionId, ledSinceNs);"),
-        Mutant.of("A sign of life keeps nothing alive", "5, V5; history 31", DESK,
-            "        watch.onHeard(sessionId, nowNs);\n        final Connection connection = heard(connectionId);\n",
-            "        final Connection connection = heard(connectionId);\n"),
+        Mutant.of("A sign of life keeps nothing alive", "5, V5; history 31", SERVICE,
+            "        watch.onHeard(sessionId, nowNs);\n",
+            ""),
         Mutant.of("Connections are never forgotten", "B3", "server/ConnectionTable.java",
             "if (isRefused || nowNs - connection.heardNs >= silentNs)",
             "if (isRefused)"),
@@ -74,7 +75,7 @@ final class ClientMutants
         Mutant.of("A session that ended begins again", "5, I14; history 31", "client/SessionRequest.java",
             "        nonce++;\n",
             "")
-            .and(DESK, "result)), replica.sessions()::isOpen);",
+            .and(SERVICE, "result)), replica.sessions()::isOpen);",
                 "result)), slot -> slot > 0);"),
         Mutant.of("Acknowledgements with a gap are taken", "5, I14", CLIENT,
             "!window.isEmpty() && place < window.groupSize(window.firstRequestId()))",

@@ -89,7 +89,7 @@ final class IdleMutants
         Mutant.of("Sessions and connections do not expire in a log that sleeps", "B6", "server/ClientService.java",
             "watchesSessions || connections.size() > 0 ?",
             "watchesSessions && connections.size() < 0 ?"),
-        Mutant.of("A named log leaves a command in the shared stream", "isolation", "server/ClientService.java",
+        Mutant.of("A named log leaves a command in the shared stream", "isolation", "server/ClientAppends.java",
             "return isNamedLog;",
             "return false;"),
         Mutant.of("A campaign that has ended keeps its turn", "V10", LINKS,

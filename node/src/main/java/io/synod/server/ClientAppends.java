@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.server;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.CommandList;
+import io.synod.protocol.Proposal;
+import io.synod.protocol.Role;
+import io.synod.replica.Replica;
+
+/**
+ * Offers clients' commands to the replica, subject to the limits on rate, requests in flight and state size. If the
+ * replica does not take a command, this class records which response the client is due.
+ */
+final class ClientAppends
+{
+    private final Replica replica;
+    private final int maxInFlight;
+    private final ConnectionTable connections;
+    private final MemberServices services;
+    private final SessionWatch watch;
+    private final DueReplies replies;
+    private final ClientPaces paces;
+    private final Consumer<String> heldBack;
+    private final Substitutes.Check admission;
+    private final boolean isNamedLog;
+    private long commands;
+
+    ClientAppends(
+        final Replica replica,
+        final int maxInFlight,
+        final ResponseLinks links,
+        final ConnectionTable connections,
+        final MemberServices services,
+        final SessionWatch watch,
+        final DueReplies replies)
+    {
+        this.replica = replica;
+        this.maxInFlight = maxInFlight;
+        this.connections = connections;
+        this.services = services;
+        this.watch = watch;
+        this.replies = replies;
+        paces = links.clients().paces;
+        isNamedLog = links.isNamedLog();
+        heldBack = services::onHeldBack;
+        admission = (buffer, offset, length) ->
+            Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
+    }
+
+    /** The number of commands that the replica has taken. */
+    long commands()
+    {
+        return commands;
+    }
+
+    /**
+     * Offers one command, or a {@link CommandList} if the count is above 1.
+     *
+     * @return false if the request must stay in its stream, and be delivered again.
+     */
+    boolean append(
+        final long connectionId,
+        final long sessionId,
+        final long requestId,
+        final int count,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length,
+        final long nowNs)
+    {
+        final Connection connection = connections.served(connectionId);
+        if (connection == null)
+        {
+            return true;
+        }
+        connections.use(connection, sessionId, replies);
+        connection.lead(replica.leaderBallot(), requestId);
+        if (connection.dropped.drops(requestId, nowNs))
+        {
+            return true;
+        }
+        // Retransmitted commands have already been counted.
+        final boolean isPaced =
+            !paces.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
+        if (isPaced && !paces.mayAppend(services.client(), nowNs, heldBack))
+        {
+            return onNoCapacity(connection, requestId, nowNs);
+        }
+        final long result = requestId > connection.ackedThrough + maxInFlight ?
+            replies.tooMany(connection, sessionId) : count == 1 ? offer(sessionId, requestId, buffer, offset, length) :
+            offerAll(connection, requestId, buffer, offset, length);
+        if (result > 0)
+        {
+            commands += count;
+            if (isPaced)
+            {
+                paces.onAppended(services.client(), count, length, nowNs);
+            }
+            if (requestId > connection.takenThrough)
+            {
+                connection.dropped.clear();
+            }
+            connection.takenThrough = Math.max(connection.takenThrough, requestId + count - 1);
+            // If an acknowledged request comes again, the acknowledgement was lost: send it again.
+            connection.ackedThrough = Math.min(connection.ackedThrough, requestId - 1);
+            connections.wake(connection);
+            watch.onHeard(sessionId, nowNs);
+            return true;
+        }
+        return result == Proposal.WINDOW_FULL ?
+            onNoCapacity(connection, requestId, nowNs) : onNotTaken(connection, sessionId, result, nowNs);
+    }
+
+    /** Returns false if the command stays in its stream. */
+    private boolean onNoCapacity(final Connection connection, final long requestId, final long nowNs)
+    {
+        watch.onHeard(connection.sessionId, nowNs);
+        if (isNamedLog)
+        {
+            connection.dropped.begin(Math.max(requestId, connection.takenThrough + 1), replica.decidedThrough(), nowNs);
+            connections.wake(connection);
+        }
+        return isNamedLog;
+    }
+
+    /** A rejection replaces the command in the log, so that a later leader cannot execute the rejected command. */
+    private long offer(
+        final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final DirectBuffer refusal =
+            replica.role() == Role.LEADER ? services.refusalOf(buffer, offset, length) : null;
+        return refusal == null ? replica.offer(sessionId, requestId, buffer, offset, length) :
+            replica.offer(sessionId, requestId, refusal, 0, refusal.capacity());
+    }
+
+    private long offerAll(
+        final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
+    {
+        final DirectBuffer admitted =
+            replica.role() == Role.LEADER ? Substitutes.in(list, offset, length, admission) : list;
+        final long result = admitted == list ? replica.offerAll(connection.sessionId, requestId, list, offset, length) :
+            replica.offerAll(connection.sessionId, requestId, admitted, 0, admitted.capacity());
+        // Substitutes may be longer than the commands. The client cannot know that, and would resend them forever.
+        connection.isCloseWanted |= result == Proposal.TOO_LONG;
+        return result;
+    }
+
+    private boolean onNotTaken(final Connection connection, final long sessionId, final long result, final long nowNs)
+    {
+        if (result == Proposal.NOT_LEADER || result == Proposal.HANDING_OVER || result == Proposal.TOO_LONG)
+        {
+            // The member's state names the leader and the limit on command length.
+            connection.isStateDue = true;
+        }
+        else if (result == Proposal.SESSION_UNKNOWN)
+        {
+            connection.isClosedDue |= replies.isClosed(sessionId);
+        }
+        else if (result == Proposal.REQUEST_GAP || result == Proposal.JOURNAL_FULL)
+        {
+            // The gap may come from an earlier request that did not fit into the journal.
+            connection.isStateDue |= replica.isJournalFull();
+            connection.isExpectedDue = true;
+            watch.onHeard(sessionId, nowNs);
+        }
+        connections.wake(connection);
+        return true;
+    }
+}

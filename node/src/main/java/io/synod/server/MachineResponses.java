@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.server;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.Role;
+import io.synod.replica.Replica;
+import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.MachineReplies;
+
+/** Sends the state machine's replies and query answers to clients, in a form that each client's release can read. */
+public final class MachineResponses
+{
+    private final Replica replica;
+    private final ConnectionTable connections;
+    private final MemberServices services;
+
+    MachineResponses(final Replica replica, final ConnectionTable connections, final MemberServices services)
+    {
+        this.replica = replica;
+        this.connections = connections;
+        this.services = services;
+    }
+
+    /**
+     * Sends the state machine's reply to the client, if it is connected to this member. Queues it under back pressure.
+     *
+     * @param sequence the command's sequence; 0 if the replies up to this request are lost.
+     * @param buffer   copied before the call returns, unless the reply is longer than {@link
+     *                 MachineReplies#MAX_PART_LENGTH}: then it must never change.
+     * @param length   the reply's length; may be 0.
+     * @return false if the client's queue is full. The caller must then offer the same reply again before it applies
+     *     the next command.
+     */
+    public boolean onResult(
+        final long sessionId,
+        final long requestId,
+        final long sequence,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        return replica.role() != Role.LEADER ||
+            answer(connections.ofSession(sessionId), sessionId, requestId, sequence, buffer, offset, length);
+    }
+
+    /**
+     * Sends the state machine's answer to a query. If the client is gone or its queue is full, the answer is dropped,
+     * and the client asks again.
+     *
+     * @param result the last applied sequence, or a code of {@link MachineReplies}.
+     * @param buffer holds the answer, as in {@link #onResult}.
+     */
+    public void onMachineAnswer(
+        final long connectionId,
+        final long nonce,
+        final long result,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        final Connection connection = connections.find(connectionId);
+        if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length) &&
+            connection.version >= MachineReplies.PARTS_SINCE_VERSION)
+        {
+            // Queued after the answers that have filled the queue.
+            answer(connection, nonce, AnswerPart.QUERY, MachineReplies.AGAIN, buffer, offset, 0);
+        }
+    }
+
+    /**
+     * Sends or queues an answer of the state machine. Returns false if the client's queue is full. A client of an
+     * earlier release that cannot receive the answer gets an error code instead.
+     */
+    private boolean answer(
+        final Connection connection,
+        final long source,
+        final long requestId,
+        final long result,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (connection == null)
+        {
+            return true;
+        }
+        final boolean isTooLong = length > MachineReplies.MAX_PART_LENGTH;
+        final boolean isLost = requestId != AnswerPart.QUERY && result == WaitingReplies.LOST;
+        if (connection.version >= MachineReplies.PARTS_SINCE_VERSION || !isTooLong && !isLost)
+        {
+            return connections.answer(connection, source, requestId, result, buffer, offset, length);
+        }
+        if (isTooLong)
+        {
+            services.onReplyRefused();
+        }
+        final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
+        // Version 0 has no message for this, and its clients do not wait for answers.
+        return connection.version == 0 ||
+            connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
+    }
+}
