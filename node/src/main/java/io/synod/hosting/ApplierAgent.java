@@ -41,6 +41,7 @@ public final class ApplierAgent implements Agent
     private final DigestHistory history;
     private final DigestJudge judge;
     private final ApplierMailbox mailbox;
+    private final ApplierOutbox outbox;
     private final NanoClock clock;
     private final MachineSnapshots snapshots;
     private final LongSupplier decidedThrough;
@@ -48,7 +49,8 @@ public final class ApplierAgent implements Agent
     private final DivergenceReports divergences;
     private final int memberId;
     private final long[] window = new long[WINDOW];
-    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[(1 + WINDOW) * Long.BYTES]);
+    private final StateDigests.Digests windowDigests = index -> window[index];
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[DigestMessage.MAX_LENGTH]);
     private final KeptReplies answers;
     private final MessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
@@ -86,15 +88,16 @@ public final class ApplierAgent implements Agent
         this.reader = reader;
         this.machine = machine;
         this.mailbox = mailbox;
+        outbox = mailbox.outbox();
         this.clock = clock;
         this.memberId = memberId;
         this.decidedThrough = decidedThrough;
         this.onApplied = onApplied;
         this.divergences = divergences;
         history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
-        judge = new DigestJudge(history, mailbox.memberCount());
+        judge = new DigestJudge(history, mailbox.inbox().memberCount());
         answers = new KeptReplies(answersPerSession);
-        applier = new Applier(reader, machine, mailbox, history, skips, answers);
+        applier = new Applier(reader, machine, outbox, history, skips, answers);
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots = new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox::report);
         mailbox.shortWork(this::applyShort);
@@ -102,18 +105,18 @@ public final class ApplierAgent implements Agent
 
     private void onMessage(final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        if (type == ApplierMailbox.TAKEN)
+        if (type == ApplierInbox.TAKEN)
         {
             answers.onTaken(buffer.getLong(index), buffer.getLong(index + 8));
         }
-        else if (type == ApplierMailbox.ASKED)
+        else if (type == ApplierInbox.ASKED)
         {
             answers.onAsked(buffer.getLong(index), buffer.getLong(index + 8));
         }
         else
         {
-            final int count = ApplierMailbox.readDigests(buffer, index, length, window);
-            judge.onDigests(type - 1, ApplierMailbox.lastSequence(buffer, index), window, count);
+            final int count = DigestMessage.read(buffer, index, length, window);
+            judge.onDigests(type - 1, DigestMessage.lastSequence(buffer, index), window, count);
             hasNewDigests = true;
         }
     }
@@ -188,7 +191,7 @@ public final class ApplierAgent implements Agent
             applied = mayApply && mailbox.limit().reclaim() ? 1 : 0;
         }
         // Wake it first, because a query may take long.
-        mailbox.wakeReplica();
+        outbox.wakeReplica();
         applied += mayApply ? queries.work() : 0;
         snapshots.end();
         if (history.restoredThrough() > before)
@@ -196,8 +199,8 @@ public final class ApplierAgent implements Agent
             onRestored();
         }
         final boolean isChanged = onApplied(before, decided);
-        mailbox.wakeReplica();
-        final int told = mailbox.readToApplier(onMessage);
+        outbox.wakeReplica();
+        final int told = mailbox.inbox().read(onMessage);
         if (hasNewDigests)
         {
             hasNewDigests = false;
@@ -217,7 +220,7 @@ public final class ApplierAgent implements Agent
             onApplied.accept(history.lastSequence());
         }
         mailbox.limit().onApplied();
-        mailbox.awaitTime(applier.awaitedTimeNs(decided));
+        outbox.awaitTime(applier.awaitedTimeNs(decided));
         return isChanged;
     }
 
@@ -236,16 +239,16 @@ public final class ApplierAgent implements Agent
             }
             isReady = false;
             final long before = history.lastSequence();
-            mailbox.onReplica(true);
+            outbox.onReplica(true);
             for (int i = 0; i < MAX_SHORT && applier.isShort(decided); i++)
             {
                 applier.work(decided, 1);
             }
-            mailbox.onReplica(false);
+            outbox.onReplica(false);
             mailbox.snapshots().onApplied(applier.appliedThrough());
             onApplied(before, decided);
             // This only clears the flag: the caller is the replica thread, and polls for answers next.
-            mailbox.wakeReplica();
+            outbox.wakeReplica();
             isReady = true;
             return applier.appliedThrough() >= decided && !queries.areWaiting();
         }
@@ -273,7 +276,8 @@ public final class ApplierAgent implements Agent
         }
         // Skip digests that are no longer retained. That happens during a long replay at startup, and the peers no
         // longer have them either.
-        if (!history.has(through - count + 1) || mailbox.putDigests(scratch, through, window, count))
+        if (!history.has(through - count + 1) ||
+            outbox.putDigests(scratch, DigestMessage.write(scratch, through, count, windowDigests)))
         {
             toldSequence = through;
         }
@@ -282,7 +286,7 @@ public final class ApplierAgent implements Agent
 
     private void compare()
     {
-        judge.memberCount(mailbox.memberCount());
+        judge.memberCount(mailbox.inbox().memberCount());
         final long sequence = judge.judge();
         if (sequence != DigestJudge.NONE)
         {

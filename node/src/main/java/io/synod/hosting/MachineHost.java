@@ -28,6 +28,7 @@ public final class MachineHost
     private static final long TICK_INTERVAL_NS = 10_000_000L;
 
     private final ApplierMailbox mailbox;
+    private final ApplierOutbox outbox;
     private final Replica replica;
     private final ClientService service;
     private final DigestEncoder encoder;
@@ -63,16 +64,17 @@ public final class MachineHost
         final NanoClock clock)
     {
         this.mailbox = mailbox;
+        outbox = mailbox.outbox();
         this.replica = replica;
         this.service = service;
         firstReplied = replica.decidedSequence() + 1;
         this.group = group;
         memberId = identity.memberId();
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), this::onAnswer, clock);
-        mailbox.host(onMessage);
+        outbox.host(onMessage);
         tellMembers();
         encoder = new DigestEncoder(identity, sink);
-        adapter = new DigestAdapter(identity, mailbox::putPeersDigests);
+        adapter = new DigestAdapter(identity, mailbox.inbox()::putPeersDigests);
     }
 
     /**
@@ -111,15 +113,15 @@ public final class MachineHost
     /** Call this before entries that were decided under this role are published to the applier. */
     public void onRole(final Role role)
     {
-        mailbox.replyFrom(role == Role.LEADER ? firstReplied : ApplierMailbox.NEVER);
+        outbox.replyFrom(role == Role.LEADER ? firstReplied : ApplierOutbox.NEVER);
     }
 
     /** Sends the machine's answers, and proposes a tick if a timer is due. Call this before the replica's iteration. */
     public int work(final long nowNs)
     {
         tellMembers();
-        final int workCount = mailbox.readToReplica(onMessage) + queries.begin();
-        if (mailbox.awaitedTimeNs() <= replica.timeNs() && nowNs - tickedNs >= TICK_INTERVAL_NS && !isTickUndecided())
+        final int workCount = outbox.read(onMessage) + queries.begin();
+        if (outbox.awaitedTimeNs() <= replica.timeNs() && nowNs - tickedNs >= TICK_INTERVAL_NS && !isTickUndecided())
         {
             // On a follower this does nothing. The leader's own state machine has the same timer.
             tickedNs = nowNs;
@@ -132,12 +134,12 @@ public final class MachineHost
     /** How long this host can go without an iteration unless the applier wakes it, as in {@link Replica#restNs}. */
     public long restNs()
     {
-        if (queries.isWaiting() || mailbox.hasMessagesToReplica())
+        if (queries.isWaiting() || outbox.hasMessages())
         {
             return 0;
         }
-        final long awaitedNs = mailbox.awaitedTimeNs();
-        return replica.role() != Role.LEADER || awaitedNs == ApplierMailbox.NEVER ?
+        final long awaitedNs = outbox.awaitedTimeNs();
+        return replica.role() != Role.LEADER || awaitedNs == ApplierOutbox.NEVER ?
             Replica.UNTIL_WOKEN : Math.max(awaitedNs, replica.timeNs()) - replica.timeNs();
     }
 
@@ -150,7 +152,7 @@ public final class MachineHost
     public boolean applyShort()
     {
         final boolean isApplied = mailbox.applyShort(replica.decidedThrough());
-        mailbox.readToReplica(onMessage);
+        outbox.read(onMessage);
         return isApplied;
     }
 
@@ -160,7 +162,7 @@ public final class MachineHost
         if (group.epoch() != toldEpoch)
         {
             toldEpoch = group.epoch();
-            mailbox.memberCount(MemberSet.size(group.membership().members()));
+            mailbox.inbox().memberCount(MemberSet.size(group.membership().members()));
         }
     }
 
@@ -173,24 +175,24 @@ public final class MachineHost
     private ControlledMessageHandler.Action onMessage(
         final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        if (type > ApplierMailbox.LONG)
+        if (type > ApplierOutbox.LONG)
         {
-            final DirectBuffer answer = mailbox.longReply();
-            final boolean isTaken = onAnswer(type - ApplierMailbox.LONG, buffer, index, answer, 0, answer.capacity());
+            final DirectBuffer answer = outbox.longReply();
+            final boolean isTaken = onAnswer(type - ApplierOutbox.LONG, buffer, index, answer, 0, answer.capacity());
             if (isTaken)
             {
-                mailbox.removeLongReply();
+                outbox.removeLongReply();
             }
             return isTaken ? ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
         }
-        if (type != ApplierMailbox.DIGESTS)
+        if (type != ApplierOutbox.DIGESTS)
         {
-            final int from = index + ApplierMailbox.HEADER_LENGTH;
-            return onAnswer(type, buffer, index, buffer, from, length - ApplierMailbox.HEADER_LENGTH) ?
+            final int from = index + ApplierOutbox.HEADER_LENGTH;
+            return onAnswer(type, buffer, index, buffer, from, length - ApplierOutbox.HEADER_LENGTH) ?
                 ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
         }
-        final long lastSequence = ApplierMailbox.lastSequence(buffer, index);
-        final int count = ApplierMailbox.readDigests(buffer, index, length, digests);
+        final long lastSequence = DigestMessage.lastSequence(buffer, index);
+        final int count = DigestMessage.read(buffer, index, length, digests);
         final long peers = group.peersOf(memberId);
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
@@ -223,7 +225,7 @@ public final class MachineHost
         final long first = header.getLong(index);
         final long second = header.getLong(index + 8);
         final long third = header.getLong(index + 16);
-        if (type == ApplierMailbox.RESULT)
+        if (type == ApplierOutbox.RESULT)
         {
             return service.machineResponses().onResult(first, second, third, answer, offset, length);
         }

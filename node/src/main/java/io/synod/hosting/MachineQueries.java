@@ -63,7 +63,7 @@ final class MachineQueries
     /** Call this only when commands may be applied, because queries may touch the state that a snapshot is writing. */
     int work()
     {
-        return mailbox.readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
+        return mailbox.inbox().readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
     }
 
     /** Whether any query is deferred. */
@@ -75,7 +75,7 @@ final class MachineQueries
     private ControlledMessageHandler.Action onQuery(
         final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.makeRoom())
+        if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.outbox().makeRoom())
         {
             return ControlledMessageHandler.Action.ABORT;
         }
@@ -117,7 +117,7 @@ final class MachineQueries
         {
             return false;
         }
-        if (!mailbox.makeRoom())
+        if (!mailbox.outbox().makeRoom())
         {
             // This query has not seen the change, so force another round.
             askedThrough = Long.MIN_VALUE;
@@ -161,7 +161,7 @@ final class MachineQueries
             mailbox.report(new IllegalStateException("the state machine threw " + ex + " when it was asked", ex));
             if (!isAnswered)
             {
-                mailbox.putReply(connectionId, nonce, MachineReplies.FAILED, NOTHING, 0, 0);
+                mailbox.outbox().putReply(connectionId, nonce, MachineReplies.FAILED, NOTHING, 0, 0);
             }
         }
         return true;
@@ -174,7 +174,7 @@ final class MachineQueries
             throw new IllegalArgumentException("an answer of " + length + " bytes must be the only one, and have " +
                 "from 0 to " + ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
-        mailbox.putReply(connectionId, nonce, machine.sequence(), buffer, offset, length);
+        mailbox.outbox().putReply(connectionId, nonce, machine.sequence(), buffer, offset, length);
         isAnswered = true;
     }
 }

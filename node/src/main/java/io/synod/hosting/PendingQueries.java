@@ -149,7 +149,7 @@ final class PendingQueries
         }
         else
         {
-            query.keep(result, buffer, offset, length, mailbox.isLong(length));
+            query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));
             heldBytes += length;
         }
     }
@@ -191,7 +191,7 @@ final class PendingQueries
 
     private void askEarly(final PendingQuery query)
     {
-        query.isEarly = ready.isEmpty() && mailbox.putQuery(query.bytes);
+        query.isEarly = ready.isEmpty() && mailbox.inbox().putQuery(query.bytes);
         if (query.isEarly)
         {
             early.put(query.key(), query);
@@ -296,7 +296,7 @@ final class PendingQueries
 
     private boolean tryPass(final PendingQuery query)
     {
-        final boolean isPut = mailbox.putQuery(query.bytes);
+        final boolean isPut = mailbox.inbox().putQuery(query.bytes);
         if (isPut)
         {
             passed++;

@@ -8,6 +8,7 @@
  *   replica thread                                applier thread
  *   MachineHost ---&gt; PendingQueries               ApplierAgent ---&gt; MachineQueries, MachineSnapshots
  *            \---&gt; ApplierMailbox &lt;---/
+ *                  ApplierInbox (to the state machine), ApplierOutbox (from it)
  * </pre>
  *
  * May import: server, feed, machine, retention, and the modules below this one.

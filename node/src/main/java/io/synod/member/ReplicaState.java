@@ -463,7 +463,7 @@ final class ReplicaState
         {
             if (mailbox != null)
             {
-                mailbox.putTaken(sessionId, throughRequest);
+                mailbox.inbox().putTaken(sessionId, throughRequest);
             }
         }
 
@@ -477,7 +477,7 @@ final class ReplicaState
             }
             else
             {
-                mailbox.putAsked(sessionId, fromRequest);
+                mailbox.inbox().putAsked(sessionId, fromRequest);
             }
         }
 

@@ -121,7 +121,7 @@ final class ApplierAgentTest
 
     private void ask()
     {
-        assertTrue(mailbox.putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
+        assertTrue(mailbox.inbox().putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
     }
 
     @Test
@@ -130,7 +130,7 @@ final class ApplierAgentTest
         final ApplierMailbox small = ApplierMailbox.small(problem -> fail(problem), new Sleeper(), new Sleeper());
         startWith(small, () -> 0);
         machine.waitsForChange = true;
-        assertTrue(small.putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
+        assertTrue(small.inbox().putQuery(new UnsafeBuffer(new byte[PendingQuery.HEADER_LENGTH])));
         agent.doWork();
 
         decided.set(1);
@@ -159,18 +159,18 @@ final class ApplierAgentTest
         final AtomicBoolean hasRoom = new AtomicBoolean(true);
         final ControlledMessageHandler host = (type, buffer, index, length) ->
             hasRoom.get() && sent.add(buffer.getLong(index + 2 * Long.BYTES)) ? Action.CONTINUE : Action.ABORT;
-        mailbox.host(host);
-        mailbox.replyFrom(1);
+        mailbox.outbox().host(host);
+        mailbox.outbox().replyFrom(1);
 
         assertTrue(mailbox.applyShort(1));
         assertEquals(List.of(1L), sent);
-        assertEquals(0, mailbox.readToReplica(host));
+        assertEquals(0, mailbox.outbox().read(host));
 
         hasRoom.set(false);
         assertTrue(mailbox.applyShort(2));
         hasRoom.set(true);
         assertTrue(mailbox.applyShort(3));
-        assertEquals(2, mailbox.readToReplica(host));
+        assertEquals(2, mailbox.outbox().read(host));
         assertEquals(List.of(1L, 2L, 3L), sent);
     }
 

@@ -67,7 +67,7 @@ final class MachineHostTest
 
         // when: a timer is due, and nothing is decided
         cluster.stallDisk(0);
-        mailbox.awaitTime(cluster.nowNs());
+        mailbox.outbox().awaitTime(cluster.nowNs());
         work(host, 200);
 
         // then

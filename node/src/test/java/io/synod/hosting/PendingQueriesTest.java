@@ -85,7 +85,7 @@ final class PendingQueriesTest
     private List<Long> taken()
     {
         final List<Long> nonces = new ArrayList<>();
-        mailbox.readQueries((type, buffer, index, length) ->
+        mailbox.inbox().readQueries((type, buffer, index, length) ->
         {
             nonces.add(buffer.getLong(index + 16));
             return ControlledMessageHandler.Action.CONTINUE;

@@ -166,13 +166,13 @@ final class SimHost implements MemberServices
     @Override
     public void onRepliesTaken(final long sessionId, final long throughRequest)
     {
-        mailbox.putTaken(sessionId, throughRequest);
+        mailbox.inbox().putTaken(sessionId, throughRequest);
     }
 
     @Override
     public void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
-        mailbox.putAsked(sessionId, fromRequest);
+        mailbox.inbox().putAsked(sessionId, fromRequest);
     }
 
     @Override

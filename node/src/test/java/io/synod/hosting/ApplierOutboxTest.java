@@ -16,21 +16,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Both ends of the rings, on one thread. */
-final class ApplierMailboxTest
+final class ApplierOutboxTest
 {
     private static final int ANSWERS = 500;
     private static final UnsafeBuffer ANSWER =
         new UnsafeBuffer(new byte[MachineReplies.MAX_PART_LENGTH]);
 
     private final List<Long> read = new ArrayList<>();
-    private final ApplierMailbox mailbox = new ApplierMailbox(problem ->
+    private final ApplierOutbox outbox = new ApplierMailbox(problem ->
     {
         throw new AssertionError(problem);
-    }, new Sleeper());
+    }, new Sleeper()).outbox();
 
     private void answer(final long sequence)
     {
-        mailbox.onResult(1, sequence, sequence, ANSWER, 0, ANSWER.capacity());
+        outbox.onResult(1, sequence, sequence, ANSWER, 0, ANSWER.capacity());
     }
 
     private void readUntil(final long sequence)
@@ -39,14 +39,14 @@ final class ApplierMailboxTest
         for (int i = 0; i < 4; i++)
         {
             readAll();
-            mailbox.makeRoom();
+            outbox.makeRoom();
         }
         assertEquals(sequence, read.get(read.size() - 1));
     }
 
     private void readAll()
     {
-        mailbox.readToReplica((type, buffer, index, length) ->
+        outbox.read((type, buffer, index, length) ->
         {
             read.add(buffer.getLong(index + 16));
             return ControlledMessageHandler.Action.CONTINUE;
@@ -56,16 +56,16 @@ final class ApplierMailboxTest
     @Test
     void anAnswerWithoutRoomWaitsAndNoneIsLost()
     {
-        mailbox.replyFrom(1);
+        outbox.replyFrom(1);
         int waits = 0;
         for (long sequence = 1; sequence <= ANSWERS; sequence++)
         {
             answer(sequence);
-            if (!mailbox.makeRoom())
+            if (!outbox.makeRoom())
             {
                 waits++;
                 readUntil(sequence);
-                assertTrue(mailbox.makeRoom());
+                assertTrue(outbox.makeRoom());
             }
         }
         readUntil(ANSWERS);
@@ -77,18 +77,18 @@ final class ApplierMailboxTest
     @Test
     void longAnswersPassBesideTheRingInTheSameOrder()
     {
-        mailbox.replyFrom(1);
+        outbox.replyFrom(1);
         int waits = 0;
         for (int sequence = 1; sequence <= 20; sequence++)
         {
             final UnsafeBuffer answer = new UnsafeBuffer(new byte[MachineReplies.MAX_LENGTH / (1 + sequence % 2 * 99)]);
             answer.putLong(0, sequence);
-            mailbox.onResult(1, sequence, sequence, answer, 0, answer.capacity());
-            if (!mailbox.makeRoom())
+            outbox.onResult(1, sequence, sequence, answer, 0, answer.capacity());
+            if (!outbox.makeRoom())
             {
                 waits++;
                 readLongOnes();
-                assertTrue(mailbox.makeRoom());
+                assertTrue(outbox.makeRoom());
             }
         }
         readLongOnes();
@@ -99,13 +99,13 @@ final class ApplierMailboxTest
 
     private void readLongOnes()
     {
-        mailbox.readToReplica((type, buffer, index, length) ->
+        outbox.read((type, buffer, index, length) ->
         {
-            final boolean isLong = type > ApplierMailbox.LONG;
-            read.add(isLong ? mailbox.longReply().getLong(0) : buffer.getLong(index + ApplierMailbox.HEADER_LENGTH));
+            final boolean isLong = type > ApplierOutbox.LONG;
+            read.add(isLong ? outbox.longReply().getLong(0) : buffer.getLong(index + ApplierOutbox.HEADER_LENGTH));
             if (isLong)
             {
-                mailbox.removeLongReply();
+                outbox.removeLongReply();
             }
             return ControlledMessageHandler.Action.CONTINUE;
         });
@@ -115,10 +115,10 @@ final class ApplierMailboxTest
     void whatWasDecidedBeforeTheStartOrUnderAnotherLeaderIsNotAnswered()
     {
         answer(1);
-        mailbox.replyFrom(3);
+        outbox.replyFrom(3);
         answer(2);
         answer(3);
-        mailbox.replyFrom(ApplierMailbox.NEVER);
+        outbox.replyFrom(ApplierOutbox.NEVER);
         answer(4);
         readAll();
 

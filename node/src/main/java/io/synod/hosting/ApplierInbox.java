@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.hosting;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.transport.StateDigests;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * The messages from the replica thread to the state machine: queries, peers' digests, and which replies clients have or
+ * lack.
+ */
+public final class ApplierInbox
+{
+    /** Message types. The type of a digest message is the sender's member id plus one. */
+    static final int TAKEN = 100;
+    static final int ASKED = 101;
+
+    private final GrowingRing ring;
+    private final GrowingRing queries;
+    private final Sleeper applier;
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[DigestMessage.MAX_LENGTH]);
+    private volatile int memberCount = 1;
+
+    ApplierInbox(final GrowingRing ring, final GrowingRing queries, final Sleeper applier)
+    {
+        this.ring = ring;
+        this.queries = queries;
+        this.applier = applier;
+    }
+
+    // Called by the replica's thread.
+
+    void memberCount(final int count)
+    {
+        memberCount = count;
+    }
+
+    void putPeersDigests(final int from, final long lastSequence, final int count, final StateDigests.Digests digests)
+    {
+        // The type of a message in the ring must be at least 1.
+        ring.write(from + 1, scratch, 0, DigestMessage.write(scratch, lastSequence, count, digests));
+    }
+
+    /** Returns false if the ring is full. */
+    boolean putQuery(final DirectBuffer query)
+    {
+        return queries.write(1, query, 0, query.capacity());
+    }
+
+    /**
+     * A client has the answers up to a request. The message may be dropped, because the client repeats it.
+     *
+     * @param requestId inclusive.
+     */
+    public void putTaken(final long sessionId, final long requestId)
+    {
+        putRequest(TAKEN, sessionId, requestId);
+    }
+
+    /**
+     * A client lacks the answers from a request on. The message may be dropped, because the client repeats it.
+     *
+     * @param requestId the first missing one.
+     */
+    public void putAsked(final long sessionId, final long requestId)
+    {
+        putRequest(ASKED, sessionId, requestId);
+        applier.wake();
+    }
+
+    private void putRequest(final int type, final long sessionId, final long requestId)
+    {
+        scratch.putLong(0, sessionId);
+        scratch.putLong(8, requestId);
+        ring.write(type, scratch, 0, 16);
+    }
+
+    // Called by the applier's thread.
+
+    int read(final MessageHandler handler)
+    {
+        return ring.read(handler);
+    }
+
+    /** Delivers queries until the handler declines one. */
+    int readQueries(final ControlledMessageHandler handler)
+    {
+        return queries.controlledRead(handler);
+    }
+
+    /** The number of members whose states are compared. */
+    int memberCount()
+    {
+        return memberCount;
+    }
+}

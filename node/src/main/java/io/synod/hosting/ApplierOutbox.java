@@ -1,0 +1,277 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.hosting;
+
+import java.util.Queue;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.machine.ReplySink;
+import io.synod.transport.aeron.Sleeper;
+import io.synod.transport.client.MachineReplies;
+
+/**
+ * The messages from the state machine to the replica thread: replies, query answers, digests, and the next timer's
+ * deadline. While the replica thread applies short commands, it takes the applier's role, and their replies bypass the
+ * ring.
+ * <p>
+ * A reply that does not fit waits here, and no further command is applied. Digests that do not fit are dropped, because
+ * later ones serve as well. A ring accepts no message above an eighth of its length, so long replies use a separate
+ * queue.
+ */
+final class ApplierOutbox implements ReplySink
+{
+    /** This member sends no replies, or no timer is set. */
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** Session id, request id and sequence, or connection, nonce and result; then the answer. */
+    static final int HEADER_LENGTH = 24;
+
+    /** The longest message in the ring. */
+    static final int MAX_MESSAGE = HEADER_LENGTH + MachineReplies.MAX_PART_LENGTH;
+
+    static final int RESULT = 1;
+    static final int DIGESTS = 2;
+    static final int ANSWERED = 3;
+
+    /** Added to the type of a message whose answer is the next one of {@link #longReply}. */
+    static final int LONG = 16;
+
+    private static final int LONG_REPLIES = 4;
+
+    private final GrowingRing ring;
+    /** Longer answers do not go into the ring. */
+    private final int maxInRing;
+    private final Queue<DirectBuffer> longReplies = new OneToOneConcurrentArrayQueue<>(LONG_REPLIES);
+    private final UnsafeBuffer waiting;
+    private final Sleeper replica;
+    private final Sleeper applier;
+    /** Handles a message on the replica thread. */
+    private ControlledMessageHandler host = (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
+    /** Whether the replica thread is applying commands. */
+    private boolean isOnReplica;
+    /** Whether there are messages for which the replica thread has not been woken. */
+    private boolean isWakeDue;
+    /** The type and length of the message in {@code waiting}, which did not fit into the ring; 0 if there is none. */
+    private int waitingType;
+    private int waitingLength;
+    /** A long answer that must enter its queue before its message enters the ring; otherwise null. */
+    private DirectBuffer waitingReply;
+    private volatile long awaitedTimeNs = NEVER;
+    private volatile long repliedFrom = NEVER;
+
+    /** If {@code isSmall}, the buffer for a waiting reply grows on demand. */
+    ApplierOutbox(
+        final GrowingRing ring,
+        final int maxAnswerLength,
+        final boolean isSmall,
+        final Sleeper replica,
+        final Sleeper applier)
+    {
+        this.ring = ring;
+        this.replica = replica;
+        this.applier = applier;
+        maxInRing = Math.min(maxAnswerLength, ring.maxMessageLength() - HEADER_LENGTH);
+        waiting = new UnsafeBuffer(new byte[isSmall ? HEADER_LENGTH : MAX_MESSAGE]);
+    }
+
+    // Called by the thread that is applying commands.
+
+    @Override
+    public boolean makeRoom()
+    {
+        return waitingLength == 0 || isOnReplica && trySend() || pass();
+    }
+
+    /** Records which thread is applying commands. Call this only during that thread's turn. */
+    void onReplica(final boolean isThere)
+    {
+        isOnReplica = isThere;
+    }
+
+    /** Hands the reply that waits straight to the host, unless it would overtake one in the ring. */
+    private boolean trySend()
+    {
+        if (waitingType == RESULT && ring.isEmpty() &&
+            host.onMessage(RESULT, waiting, 0, waitingLength) != ControlledMessageHandler.Action.ABORT)
+        {
+            waitingLength = 0;
+        }
+        return waitingLength == 0;
+    }
+
+    private boolean pass()
+    {
+        if (waitingReply != null && longReplies.offer(waitingReply))
+        {
+            waitingReply = null;
+        }
+        if (waitingReply == null && ring.write(waitingType, waiting, 0, waitingLength))
+        {
+            waitingLength = 0;
+            isWakeDue = true;
+        }
+        return waitingLength == 0;
+    }
+
+    /** Passes an answer on, or holds it if the ring is full. Call this only after {@link #makeRoom} succeeded. */
+    private void put(
+        final int type,
+        final long first,
+        final long second,
+        final long third,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (HEADER_LENGTH + length > waiting.capacity() && length <= maxInRing)
+        {
+            waiting.wrap(new byte[Math.min(MAX_MESSAGE, 2 * (HEADER_LENGTH + length))]);
+        }
+        waiting.putLong(0, first);
+        waiting.putLong(8, second);
+        waiting.putLong(16, third);
+        if (length <= maxInRing)
+        {
+            waiting.putBytes(HEADER_LENGTH, buffer, offset, length);
+            waitingType = type;
+            waitingLength = HEADER_LENGTH + length;
+        }
+        else
+        {
+            final byte[] copy = new byte[length];
+            buffer.getBytes(offset, copy);
+            waitingReply = new UnsafeBuffer(copy);
+            waitingType = type + LONG;
+            waitingLength = HEADER_LENGTH;
+        }
+        // On the replica thread the next makeRoom sends it, so that no transport code runs inside the machine.
+        if (!isOnReplica)
+        {
+            pass();
+        }
+    }
+
+    /**
+     * Call this after an iteration, because waking the replica thread for each answer would cost more than the answers.
+     */
+    void wakeReplica()
+    {
+        if (isWakeDue)
+        {
+            isWakeDue = false;
+            replica.wake();
+        }
+    }
+
+    @Override
+    public void onResult(
+        final long sessionId,
+        final long requestId,
+        final long sequence,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (sequence >= repliedFrom)
+        {
+            onResultAgain(sessionId, requestId, sequence, buffer, offset, length);
+        }
+    }
+
+    /** Only a leader sends it, but the command may be older than its leadership. */
+    @Override
+    public void onResultAgain(
+        final long sessionId,
+        final long requestId,
+        final long sequence,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        if (repliedFrom != NEVER)
+        {
+            put(RESULT, sessionId, requestId, sequence, buffer, offset, length);
+        }
+    }
+
+    /** Passes on the answer to a query. Call this only after {@link #makeRoom} succeeded. */
+    void putReply(
+        final long connectionId,
+        final long nonce,
+        final long result,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        put(ANSWERED, connectionId, nonce, result, buffer, offset, length);
+    }
+
+    /** Passes on a {@link DigestMessage}. Returns false if the ring is full. */
+    boolean putDigests(final DirectBuffer message, final int length)
+    {
+        return ring.write(DIGESTS, message, 0, length);
+    }
+
+    /** Sets the deadline of the next timer in replicated time; {@link #NEVER} if there is none. */
+    void awaitTime(final long timeNs)
+    {
+        if (timeNs != awaitedTimeNs)
+        {
+            // A sleeping replica has set its timer for the old deadline.
+            isWakeDue |= timeNs < awaitedTimeNs;
+            awaitedTimeNs = timeNs;
+        }
+    }
+
+    // Called by the replica's thread.
+
+    /** Sets what sends the replies to short commands, on the replica's thread. */
+    void host(final ControlledMessageHandler newHost)
+    {
+        host = newHost;
+    }
+
+    /** Sets the first command whose reply this member sends; {@link #NEVER} while it does not lead. */
+    void replyFrom(final long sequence)
+    {
+        repliedFrom = sequence;
+    }
+
+    int read(final ControlledMessageHandler handler)
+    {
+        return ring.controlledRead(handler);
+    }
+
+    boolean hasMessages()
+    {
+        return !ring.isEmpty();
+    }
+
+    /** The answer that belongs to a {@link #LONG} message. It is never modified. */
+    DirectBuffer longReply()
+    {
+        return longReplies.peek();
+    }
+
+    /** Call this when the message of {@link #longReply} has been consumed. */
+    void removeLongReply()
+    {
+        longReplies.remove();
+        // The applier may be waiting for space in the queue.
+        applier.wake();
+    }
+
+    /** Whether an answer of this length comes from {@link #longReply}, and not from the ring, which is overwritten. */
+    boolean isLong(final int replyLength)
+    {
+        return replyLength > maxInRing;
+    }
+
+    long awaitedTimeNs()
+    {
+        return awaitedTimeNs;
+    }
+}
