@@ -84,7 +84,7 @@ public final class AeronMemberLinks implements MemberLinks
             return;
         }
         told = newMembers;
-        shared.news().hear(newMembers);
+        shared.directory().onReported(newMembers);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class AeronMemberLinks implements MemberLinks
         if (route == null)
         {
             // A member reports the membership before the formation id, so it is already known here.
-            shared.news().replace(formation, told);
+            shared.directory().replace(formation, told);
         }
     }
 
@@ -152,13 +152,13 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int sharers()
     {
-        return shared.connectionCount();
+        return shared.connections().count();
     }
 
     @Override
     public int creditWindow()
     {
-        return route == null ? 0 : shared.creditWindow();
+        return route == null ? 0 : shared.connections().sharedCommands().window();
     }
 
     @Override

@@ -162,7 +162,7 @@ public final class BackupClient implements AutoCloseable
         try
         {
             core.members().disconnect();
-            connection.workOut();
+            connection.workWhileClosing();
         }
         finally
         {

@@ -62,7 +62,7 @@ public final class ClientConnection implements AutoCloseable
     private long openings;
     private boolean isCarried;
 
-    /** For {@link SharedChannels#workInTurn}. */
+    /** For {@link WorkTurns#claim}. */
     long seenTurnNs;
     private volatile boolean sharesCommands;
     /** The thread that waits for shared commands; null if there is none. */
@@ -105,7 +105,7 @@ public final class ClientConnection implements AutoCloseable
     {
         final SharedChannels channels =
             new SharedChannels(config, members, identity, responseHost, PollingThreads.ofClient(config));
-        channels.stayWithMembers();
+        channels.directory().pin();
         return channels.newConnection();
     }
 
@@ -144,7 +144,7 @@ public final class ClientConnection implements AutoCloseable
     /** Does the shared work if it is overdue, so that a subscription does not wait for another thread to wake up. */
     int help(final long nowNs)
     {
-        return shared.workForSubscriber(this, nowNs);
+        return shared.turns().claimForSubscriber(nowNs) ? shared.work(this) : 0;
     }
 
     /** Transmits what a {@link #carried} connection has queued, or wakes a thread that will. */
@@ -182,14 +182,14 @@ public final class ClientConnection implements AutoCloseable
 
     private void chooseMembers()
     {
-        final long nodes = shared.members().members();
+        final long nodes = shared.directory().members().members();
         links.goTo(route == null ? nodes : nodes & place.replicas());
     }
 
     @SuppressWarnings("ReferenceEquality") // Each change makes a new instance.
     private void followRoute()
     {
-        route.checkCluster(shared.replacedBy());
+        route.checkCluster(shared.directory().replacedBy());
         final LogRoute.Place present = route.place();
         if (present.id() != place.id())
         {
@@ -250,7 +250,7 @@ public final class ClientConnection implements AutoCloseable
     /** The members that this connection uses; all nodes if it knows none of a named log's replicas. */
     MemberAddresses addresses()
     {
-        final MemberAddresses nodes = shared.members();
+        final MemberAddresses nodes = shared.directory().members();
         final long replicas = route == null ? MemberSet.EMPTY : nodes.members() & route.replicas();
         if (replicas == MemberSet.EMPTY)
         {
@@ -279,7 +279,7 @@ public final class ClientConnection implements AutoCloseable
     public int work()
     {
         links.settle();
-        final int workCount = isCarried ? 0 : route == null ? shared.work(this) : shared.workInTurn(this);
+        final int workCount = !isCarried && (route == null || shared.turns().claim(this)) ? shared.work(this) : 0;
         if (openings != shared.openings())
         {
             renew();
@@ -292,10 +292,10 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /** As {@link #work}, while closing: does not open the transport again. */
-    public int workOut()
+    public int workWhileClosing()
     {
         links.settle();
-        return shared.workOut(this);
+        return shared.workWhileClosing(this);
     }
 
     /** Hands the answers of members to the inbox. */
@@ -341,7 +341,7 @@ public final class ClientConnection implements AutoCloseable
     /** Begins a wait for commands, which {@link #endWait} must end. Their arrival wakes the returned sleeper. */
     Sleeper beginWait()
     {
-        shared.onWaiting(1);
+        shared.connections().onWaiting(1);
         return sleeper == null ? newSleeper() : sleeper;
     }
 
@@ -355,7 +355,7 @@ public final class ClientConnection implements AutoCloseable
     void endWait()
     {
         sleeper.rise();
-        shared.onWaiting(-1);
+        shared.connections().onWaiting(-1);
         shared.pollers().handOver();
     }
 
@@ -454,7 +454,7 @@ public final class ClientConnection implements AutoCloseable
         }
         if (channels.isOpen() && sharesCommands)
         {
-            commandsStreamId = shared.sharedCommands().open(channels);
+            commandsStreamId = shared.connections().sharedCommands().open(channels);
         }
         else if (channels.isOpen())
         {

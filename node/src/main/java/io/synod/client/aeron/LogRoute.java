@@ -48,7 +48,7 @@ public final class LogRoute
 
     /** The log's formation id, as first reported; 0 until then. */
     private final AtomicLong formation = new AtomicLong();
-    /** See {@link SharedChannels#replacedBy}. */
+    /** See {@link MemberDirectory#replacedBy}. */
     private volatile long lastFormation;
     private volatile long cluster;
     private volatile boolean outlivesCluster;
@@ -119,7 +119,7 @@ public final class LogRoute
     /** Sets the cluster in which the log was looked up. */
     public void belongTo(final SharedChannels channels)
     {
-        cluster = channels.replacedBy();
+        cluster = channels.directory().replacedBy();
     }
 
     void checkCluster(final long presentCluster)

@@ -394,9 +394,9 @@ public final class NamedSubscription extends WaitingSubscription
             clock.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
             core.onTime(clock.nanoTime());
-            idle.idle(connection.workOut() + connection.pollReplies() + core.work());
+            idle.idle(connection.workWhileClosing() + connection.pollReplies() + core.work());
         }
         core.members().disconnect();
-        connection.workOut();
+        connection.workWhileClosing();
     }
 }

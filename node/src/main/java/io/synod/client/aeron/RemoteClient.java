@@ -423,7 +423,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         {
             preparedNs = clock.nanoTime();
             core.closeSession();
-            connection.workOut();
+            connection.workWhileClosing();
         }
         catch (final AgentTerminationException ex)
         {
@@ -497,7 +497,7 @@ public final class RemoteClient extends UsedHandle implements Appender
                 askedNs = clock.nanoTime();
                 core.closeSession();
             }
-            final int workCount = connection.workOut() + hear(NO_COMMANDS, NO_QUERIES);
+            final int workCount = connection.workWhileClosing() + hear(NO_COMMANDS, NO_QUERIES);
             // Do no further work when the session is closed: that would open another one.
             if (core.isConnected() && workCount + core.work() == 0)
             {
@@ -505,6 +505,6 @@ public final class RemoteClient extends UsedHandle implements Appender
             }
         }
         core.members().disconnect();
-        connection.workOut();
+        connection.workWhileClosing();
     }
 }

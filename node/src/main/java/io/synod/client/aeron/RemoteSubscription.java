@@ -358,7 +358,7 @@ public final class RemoteSubscription extends WaitingSubscription
         try
         {
             core.members().disconnect();
-            connection.workOut();
+            connection.workWhileClosing();
         }
         catch (final AgentTerminationException ex)
         {

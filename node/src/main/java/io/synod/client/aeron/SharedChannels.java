@@ -1,26 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.handle.Interrupts;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.DriverMode;
-import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Sleepers;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.ClientIdentity;
-import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestEncoder;
 
 /**
@@ -36,38 +30,21 @@ import io.synod.transport.client.RequestEncoder;
  */
 public final class SharedChannels
 {
-    private static final int FRAGMENT_LIMIT = 64;
-    /** Longer than a thread takes to poll hundreds of idle subscriptions. */
-    private static final long SUBSCRIBER_INTERVAL_NS = 30_000L;
-
-    /** Longer than a thread takes to poll dozens of busy appenders. */
-    private static final long TURN_NS = 200_000L;
-
     private final TransportConfig config;
     private final ClientIdentity identity;
-    private final MemberAddresses configured;
-    private final ClusterNews news = new ClusterNews();
+    private final MemberDirectory directory;
+    private final WorkTurns turns = new WorkTurns();
     private final WaitDiagnosis diagnosis = new WaitDiagnosis();
-    private final FrameHandler answers = this::onAnswer;
     private final Caretaker caretaker = new Caretaker();
     private final Sleepers pollers;
 
     /** Held by the thread that does the shared work. Guards the fields below. */
     private final ReentrantLock working = new ReentrantLock();
     private final OpenChannels channels;
-    private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
-    private final Subscribers subscribers = new Subscribers();
-    private final SharedCommands sharedCommands = new SharedCommands(connections::get);
-    private boolean isFollowing = true;
+    private final Demultiplexer connections;
 
     // Read by all connections.
-    private volatile MemberAddresses members;
-    private volatile int connectionCount;
-    /** When a subscription to a named log last did the shared work. */
-    private volatile long subscriberWorkedNs = System.nanoTime();
 
-    /** When {@link #workInTurn} last did the shared work. */
-    private volatile long turnWorkedNs = System.nanoTime() - TURN_NS;
     private volatile Runnable nodeSearch = () -> {};
     /** How many times the channels were opened. Written last, to publish the new channels to the connections. */
     private volatile long openings;
@@ -99,10 +76,10 @@ public final class SharedChannels
     {
         this.config = config;
         this.identity = identity;
-        this.members = members;
-        configured = members;
+        directory = new MemberDirectory(members);
         pollers = threads.pollers();
         channels = new OpenChannels(config, way, threads);
+        connections = new Demultiplexer(channels);
     }
 
     /**
@@ -138,12 +115,6 @@ public final class SharedChannels
         nodeSearch = search;
     }
 
-    /** Ignores the membership changes that members report. Call this before the first connection. */
-    void stayWithMembers()
-    {
-        isFollowing = false;
-    }
-
     /**
      * Adds a connection. The first one opens the channels.
      *
@@ -173,13 +144,12 @@ public final class SharedChannels
                 channels.wantNamedLinks();
             }
             final ClientConnection connection = new ClientConnection(this, identity, route);
-            connections.put(connection.connectionId(), connection);
-            connectionCount = connections.size();
+            connections.add(connection);
             return connection;
         }
         finally
         {
-            if (connections.isEmpty())
+            if (connections.count() == 0)
             {
                 // There was no memory for the connection.
                 closeAll();
@@ -190,18 +160,11 @@ public final class SharedChannels
 
     private void open()
     {
-        channels.open(members);
-        final List<ClientConnection> all = new ArrayList<>(connections.values());
-        connections.clear();
-        for (final ClientConnection connection : all)
-        {
-            connection.renewId();
-            connections.put(connection.connectionId(), connection);
-        }
+        channels.open(directory.members());
         boolean isComplete = false;
         try
         {
-            all.forEach(connection -> connection.openCommandsAgain(channels));
+            connections.renewAll();
             isComplete = true;
         }
         finally
@@ -218,8 +181,7 @@ public final class SharedChannels
 
     private void closeAll()
     {
-        connections.values().forEach(ClientConnection::closeCommands);
-        sharedCommands.close();
+        connections.closeCommands();
         channels.close();
     }
 
@@ -239,14 +201,14 @@ public final class SharedChannels
         final boolean wasInterrupted = Thread.interrupted();
         try
         {
-            if (connections.isEmpty())
+            if (connections.count() == 0)
             {
                 // The caretaker may come after the last connection was closed.
                 return 0;
             }
-            if (isFollowing && channels.isOpen() && news.isNew())
+            if (channels.isOpen() && directory.isCheckDue())
             {
-                followNews();
+                followMembership();
             }
             if (channels.isOpen())
             {
@@ -270,43 +232,14 @@ public final class SharedChannels
         }
     }
 
-    /**
-     * As {@link #work}, unless another connection has just done it, after this one's last call. A thread that polls
-     * many connections in turn then does the work once per round, and their requests share datagrams.
-     */
-    int workInTurn(final ClientConnection connection)
-    {
-        final long nowNs = System.nanoTime();
-        final long lastNs = turnWorkedNs;
-        if (lastNs != connection.seenTurnNs && nowNs - lastNs < TURN_NS)
-        {
-            connection.seenTurnNs = lastNs;
-            return 0;
-        }
-        turnWorkedNs = nowNs;
-        connection.seenTurnNs = nowNs;
-        return work(connection);
-    }
-
-    /** As {@link #work}, unless another subscription to a named log has just done it. */
-    int workForSubscriber(final ClientConnection connection, final long nowNs)
-    {
-        if (nowNs - subscriberWorkedNs < SUBSCRIBER_INTERVAL_NS)
-        {
-            return 0;
-        }
-        subscriberWorkedNs = nowNs;
-        return work(connection);
-    }
-
     /** Closes the channels if the membership has new addresses, so that they are reopened with those. */
-    private void followNews()
+    private void followMembership()
     {
-        final MemberAddresses wanted = news.take(members, id -> channels.link(id).isConnected());
+        final MemberAddresses wanted = directory.changedAddresses(id -> channels.link(id).isConnected());
         if (wanted != null)
         {
             closeQuietly();
-            members = wanted;
+            directory.use(wanted);
         }
     }
 
@@ -323,7 +256,7 @@ public final class SharedChannels
     }
 
     /** As {@link #work}, while the connection is closing: does not open the channels again. */
-    int workOut(final ClientConnection connection)
+    int workWhileClosing(final ClientConnection connection)
     {
         if (!working.tryLock())
         {
@@ -344,14 +277,7 @@ public final class SharedChannels
     private int step(final ClientConnection connection)
     {
         final int moved = runTransport();
-        return moved + channels.pollReplies(answers, FRAGMENT_LIMIT) + receiveShared() +
-            subscribers.receive(connection, FRAGMENT_LIMIT) +
-            (moved > 0 ? subscribers.receiveForWaiting(FRAGMENT_LIMIT) : 0);
-    }
-
-    private int receiveShared()
-    {
-        return channels.onCommands(sharedCommands.receive(FRAGMENT_LIMIT));
+        return moved + connections.receive(connection, moved > 0);
     }
 
     /** A failure caused by an interrupt may have lost a stream, so all streams are reopened. */
@@ -359,7 +285,7 @@ public final class SharedChannels
     {
         try
         {
-            return channels.work(members);
+            return channels.work(directory.members());
         }
         catch (final Exception ex)
         {
@@ -371,15 +297,6 @@ public final class SharedChannels
         }
     }
 
-    private void onAnswer(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final ClientConnection connection = connections.get(ReplyAdapter.connectionId(buffer, offset, length));
-        if (connection != null)
-        {
-            connection.onAnswer(buffer, offset, length);
-        }
-    }
-
     /** Opens a stream of commands to a connection. If that fails, the connection is closed. */
     void openCommands(final ClientConnection connection)
     {
@@ -387,14 +304,7 @@ public final class SharedChannels
         boolean isOpen = false;
         try
         {
-            if (connection.sharesCommands())
-            {
-                sharedCommands.count(1);
-            }
-            else
-            {
-                subscribers.add(connection);
-            }
+            connections.subscribe(connection);
             if (!tryOpen(connection))
             {
                 // The media driver dropped this client while no thread was polling.
@@ -433,20 +343,13 @@ public final class SharedChannels
         working.lock();
         try
         {
-            if (connections.remove(connection.connectionId()) != null && connection.sharesCommands())
-            {
-                sharedCommands.count(-1);
-            }
-            subscribers.remove(connection);
-            connectionCount = connections.size();
-            if (!connections.isEmpty())
+            connections.remove(connection);
+            if (connections.count() > 0)
             {
                 connection.closeCommands();
                 return;
             }
-            // Later connections may find a different cluster at the configured addresses.
-            news.forget();
-            members = configured;
+            directory.reset();
             if (channels.isOpen())
             {
                 // Transmit the last connection's final messages.
@@ -465,7 +368,7 @@ public final class SharedChannels
 
     void searchUnknownNodes(final long wanted)
     {
-        if ((wanted & ~members.members()) != MemberSet.EMPTY)
+        if ((wanted & ~directory.members().members()) != MemberSet.EMPTY)
         {
             nodeSearch.run();
         }
@@ -473,7 +376,7 @@ public final class SharedChannels
 
     boolean isAnyNodeReached()
     {
-        final long all = members.members();
+        final long all = directory.members().members();
         for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
         {
             if (link(id).isConnected())
@@ -499,27 +402,25 @@ public final class SharedChannels
         return pollers;
     }
 
-    /** Counts the threads that wait for commands: 1 for a new one, -1 when it stops. */
-    void onWaiting(final int change)
-    {
-        subscribers.onWaiting(change);
-    }
-
     /** Whether a thread is doing the shared work right now. */
     boolean isWorking()
     {
         return working.isLocked();
     }
 
-    /** The formation id of the last cluster that replaced another; 0 if none has. */
-    long replacedBy()
+    MemberDirectory directory()
     {
-        return news.replacedBy();
+        return directory;
     }
 
-    ClusterNews news()
+    Demultiplexer connections()
     {
-        return news;
+        return connections;
+    }
+
+    WorkTurns turns()
+    {
+        return turns;
     }
 
     SharedLink link(final int memberId)
@@ -532,30 +433,9 @@ public final class SharedChannels
         return channels.namedLink(memberId);
     }
 
-    int creditWindow()
-    {
-        return sharedCommands.window();
-    }
-
-    /** Only for the thread that does the shared work. */
-    SharedCommands sharedCommands()
-    {
-        return sharedCommands;
-    }
-
-    MemberAddresses members()
-    {
-        return members;
-    }
-
     long openings()
     {
         return openings;
-    }
-
-    int connectionCount()
-    {
-        return connectionCount;
     }
 
     int repliesStreamId()

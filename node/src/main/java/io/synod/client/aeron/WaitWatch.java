@@ -82,7 +82,8 @@ final class WaitWatch
         else
         {
             cause = waitedNs < PROBE_AFTER_NS ?
-                WaitCause.CONNECTING : diagnosis.ofSilence(channels.members(), wasServed, sinceNs, nowNs);
+                WaitCause.CONNECTING :
+                diagnosis.ofSilence(channels.directory().members(), wasServed, sinceNs, nowNs);
         }
         if (waitedNs >= WARN_AFTER_NS && !cause.equals(WaitCause.CONNECTING))
         {

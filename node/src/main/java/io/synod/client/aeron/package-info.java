@@ -7,7 +7,9 @@
  *   RemoteClient        ---&gt; ClientCore      \
  *   RemoteSubscription  ---&gt; SubscriberCore   &gt;---&gt; AeronMemberLinks ---&gt; ClientConnection
  *   NamedSubscription   ---&gt; ClientCore      /                               |
- *                                                              all share SharedChannels ---&gt; OpenChannels
+ *                                                              all share SharedChannels
+ *                                                                            |
+ *                                                    OpenChannels, Demultiplexer, MemberDirectory, WorkTurns
  * </pre>
  *
  * A connection to a named log follows a LogRoute: see docs/internals/many-logs-clients.md.

@@ -13,15 +13,18 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClusterMembers;
 
 /**
- * The newest membership that members have reported. Any connection may record it; the thread that does the shared work
- * acts on it.
+ * The addresses of the members that a process uses, and the newest membership that members have reported. Any
+ * connection may record a membership; the thread that does the shared work switches to its addresses.
  */
-final class ClusterNews
+final class MemberDirectory
 {
     /** The recheck interval: a member that has moved seems reachable at its old address for a few seconds. */
     private static final long AGAIN_NS = 1_000_000_000L;
 
     private final NanoClock clock = SystemNanoClock.INSTANCE;
+    private final MemberAddresses configured;
+    private volatile MemberAddresses members;
+    private boolean isFollowing = true;
     private volatile int epoch;
     /** The formation id of the last cluster that replaced another; 0 if none has. */
     private volatile long formation;
@@ -30,20 +33,51 @@ final class ClusterNews
     /** The membership need not be checked before this time. */
     private volatile long notBeforeNs = clock.nanoTime();
 
-    void hear(final ClusterMembers members)
+    MemberDirectory(final MemberAddresses configured)
     {
-        if (members.epoch() > epoch)
+        this.configured = configured;
+        members = configured;
+    }
+
+    /** The addresses in use. */
+    MemberAddresses members()
+    {
+        return members;
+    }
+
+    /** Call this only while the channels are closed. */
+    void use(final MemberAddresses addresses)
+    {
+        members = addresses;
+    }
+
+    /** Ignores the membership changes that members report. Call this before the first connection. */
+    void pin()
+    {
+        isFollowing = false;
+    }
+
+    /** Returns to the configured addresses, where later connections may find a different cluster. */
+    void reset()
+    {
+        forget();
+        members = configured;
+    }
+
+    void onReported(final ClusterMembers reported)
+    {
+        if (reported.epoch() > epoch)
         {
-            keep(members);
+            keep(reported);
         }
     }
 
-    private synchronized void keep(final ClusterMembers members)
+    private synchronized void keep(final ClusterMembers reported)
     {
-        if (members.epoch() > epoch)
+        if (reported.epoch() > epoch)
         {
-            epoch = members.epoch();
-            latest = members;
+            epoch = reported.epoch();
+            latest = reported;
             notBeforeNs = clock.nanoTime();
         }
     }
@@ -52,18 +86,18 @@ final class ClusterNews
      * Records that a new cluster has replaced the previous one.
      *
      * @param newFormation the new cluster's formation id; every connection that notices reports it.
-     * @param members      the new cluster's membership; null if none was reported.
+     * @param reported     the new cluster's membership; null if none was reported.
      */
-    synchronized void replace(final long newFormation, final ClusterMembers members)
+    synchronized void replace(final long newFormation, final ClusterMembers reported)
     {
         if (newFormation != formation)
         {
             formation = newFormation;
             forget();
         }
-        if (members != null)
+        if (reported != null)
         {
-            keep(members);
+            keep(reported);
         }
     }
 
@@ -72,25 +106,25 @@ final class ClusterNews
         return formation;
     }
 
-    synchronized void forget()
+    private synchronized void forget()
     {
         epoch = 0;
         latest = null;
     }
 
-    boolean isNew()
+    /** Whether {@link #changedAddresses} should be called. */
+    boolean isCheckDue()
     {
-        return latest != null && clock.nanoTime() - notBeforeNs >= 0;
+        return isFollowing && latest != null && clock.nanoTime() - notBeforeNs >= 0;
     }
 
     /**
      * Compares the reported membership with the addresses in use. A reachable member keeps its address, because its
      * peers may know it by one that this client cannot use.
      *
-     * @param members the addresses in use.
      * @return the addresses to use from now on; null if nothing has to change.
      */
-    synchronized MemberAddresses take(final MemberAddresses members, final IntPredicate isReached)
+    synchronized MemberAddresses changedAddresses(final IntPredicate isReached)
     {
         final List<MemberAddress> next = new ArrayList<>();
         final boolean[] isNew = new boolean[1];

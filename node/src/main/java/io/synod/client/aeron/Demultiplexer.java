@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
+import io.synod.transport.aeron.FrameHandler;
+import io.synod.transport.client.ReplyAdapter;
+
+/**
+ * The connections that share a process's channels. Moves each frame that arrives into its connection's inbox. Only for
+ * the thread that does the shared work, except where noted.
+ */
+final class Demultiplexer
+{
+    private static final int FRAGMENT_LIMIT = 64;
+
+    private final OpenChannels channels;
+    private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
+    private final SharedCommands sharedCommands = new SharedCommands(connections::get);
+    /** The connections that receive commands on a dedicated stream. */
+    private final List<ClientConnection> subscribers = new ArrayList<>();
+    private final AtomicInteger waiting = new AtomicInteger();
+    private final FrameHandler answers = this::onAnswer;
+    private int next;
+    private volatile int count;
+
+    Demultiplexer(final OpenChannels channels)
+    {
+        this.channels = channels;
+    }
+
+    /** The number of connections. Any thread may call this. */
+    int count()
+    {
+        return count;
+    }
+
+    SharedCommands sharedCommands()
+    {
+        return sharedCommands;
+    }
+
+    void add(final ClientConnection connection)
+    {
+        connections.put(connection.connectionId(), connection);
+        count = connections.size();
+    }
+
+    /** Registers a connection that receives commands. */
+    void subscribe(final ClientConnection connection)
+    {
+        if (connection.sharesCommands())
+        {
+            sharedCommands.count(1);
+        }
+        else
+        {
+            subscribers.add(connection);
+        }
+    }
+
+    void remove(final ClientConnection connection)
+    {
+        if (connections.remove(connection.connectionId()) != null && connection.sharesCommands())
+        {
+            sharedCommands.count(-1);
+        }
+        subscribers.remove(connection);
+        count = connections.size();
+    }
+
+    /** Gives each connection a new id, and reopens its command stream. Call this after the channels were reopened. */
+    void renewAll()
+    {
+        final List<ClientConnection> all = new ArrayList<>(connections.values());
+        connections.clear();
+        for (final ClientConnection connection : all)
+        {
+            connection.renewId();
+            connections.put(connection.connectionId(), connection);
+        }
+        all.forEach(connection -> connection.openCommandsAgain(channels));
+    }
+
+    void closeCommands()
+    {
+        connections.values().forEach(ClientConnection::closeCommands);
+        sharedCommands.close();
+    }
+
+    /** Counts the threads that wait for commands: 1 for a new one, -1 when it stops. Any thread may call this. */
+    void onWaiting(final int change)
+    {
+        waiting.addAndGet(change);
+    }
+
+    /**
+     * Receives responses and shared commands for all connections, and dedicated commands for some.
+     *
+     * @param caller         the connection that does the shared work.
+     * @param hasTransferred whether the transport has just done work, so that sleeping subscribers may have commands.
+     */
+    int receive(final ClientConnection caller, final boolean hasTransferred)
+    {
+        return channels.pollReplies(answers, FRAGMENT_LIMIT) +
+            channels.onCommands(sharedCommands.receive(FRAGMENT_LIMIT)) +
+            receiveDedicated(caller) + (hasTransferred ? receiveForWaiting() : 0);
+    }
+
+    private void onAnswer(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final ClientConnection connection = connections.get(ReplyAdapter.connectionId(buffer, offset, length));
+        if (connection != null)
+        {
+            connection.onAnswer(buffer, offset, length);
+        }
+    }
+
+    /**
+     * Receives for a connection, and for one other in round-robin order. Otherwise connections that are polled
+     * continuously would starve a subscriber that sleeps now and then.
+     */
+    private int receiveDedicated(final ClientConnection connection)
+    {
+        final int received = connection.receiveCommands(FRAGMENT_LIMIT);
+        if (subscribers.isEmpty())
+        {
+            return received;
+        }
+        next = (next + 1) % subscribers.size();
+        final ClientConnection other = subscribers.get(next);
+        return other == connection ? received : received + other.receiveCommands(FRAGMENT_LIMIT);
+    }
+
+    /** Receives for all connections whose thread sleeps in a blocking poll, which wakes those that get commands. */
+    private int receiveForWaiting()
+    {
+        int received = 0;
+        for (int i = 0; waiting.get() > 0 && i < subscribers.size(); i++)
+        {
+            received += subscribers.get(i).isWaiting() ? subscribers.get(i).receiveCommands(FRAGMENT_LIMIT) : 0;
+        }
+        return received;
+    }
+}
