@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.AdminReplyInbox;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.KeyStatus;
@@ -20,6 +21,8 @@ import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
+import io.synod.transport.client.SnapshotAnswer;
+import io.synod.transport.client.StartFound;
 
 /**
  * A client's requests other than commands and queries: status, snapshot, backup, membership change, or the position of
@@ -27,7 +30,7 @@ import io.synod.transport.client.SavedPosition;
  * members recognize a retry by its nonce. Single-threaded, with no sockets and no clock.
  */
 @Internal
-public final class AdminRequests
+public final class AdminRequests implements AdminReplyInbox
 {
     /** Instead of a member id: the current leader, whichever member that is. */
     public static final int LEADER = -2;
@@ -169,7 +172,7 @@ public final class AdminRequests
         return (!connects || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
     }
 
-    void onReply(final int memberId, final long repliedNonce, final Object reply)
+    private void onReply(final int memberId, final long repliedNonce, final Object reply)
     {
         if (isCurrent(memberId, repliedNonce) && handler.onReply(memberId, reply))
         {
@@ -200,37 +203,44 @@ public final class AdminRequests
         return parts[memberId];
     }
 
-    void onMemberList(final int memberId, final long repliedNonce, final String addresses)
+    @Override
+    public void onMemberList(final int memberId, final long repliedNonce, final String addresses)
     {
         partsOf(memberId, repliedNonce).addresses = addresses;
     }
 
-    void onLogStatus(final int memberId, final long repliedNonce, final LogStatus log)
+    @Override
+    public void onLogStatus(final int memberId, final long repliedNonce, final LogStatus log)
     {
         partsOf(memberId, repliedNonce).log = log;
     }
 
-    void onKeyStatus(final int memberId, final long repliedNonce, final KeyStatus keys)
+    @Override
+    public void onKeyStatus(final int memberId, final long repliedNonce, final KeyStatus keys)
     {
         partsOf(memberId, repliedNonce).keys = keys;
     }
 
-    void onNamedLogsStatus(final int memberId, final long repliedNonce, final NamedLogsStatus namedLogs)
+    @Override
+    public void onNamedLogsStatus(final int memberId, final long repliedNonce, final NamedLogsStatus namedLogs)
     {
         partsOf(memberId, repliedNonce).namedLogs = namedLogs;
     }
 
-    void onPlacementStatus(final int memberId, final long repliedNonce, final PlacementStatus placement)
+    @Override
+    public void onPlacementStatus(final int memberId, final long repliedNonce, final PlacementStatus placement)
     {
         partsOf(memberId, repliedNonce).placement = placement;
     }
 
-    void onLinkStatus(final int memberId, final long repliedNonce, final LinkStatus link)
+    @Override
+    public void onLinkStatus(final int memberId, final long repliedNonce, final LinkStatus link)
     {
         partsOf(memberId, repliedNonce).links.put(link.peerId(), link);
     }
 
-    void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
+    @Override
+    public void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
     {
         final List<Alarm> alarms = partsOf(memberId, repliedNonce).alarms;
         // A request that was repeated has two replies.
@@ -238,7 +248,8 @@ public final class AdminRequests
         alarms.add(alarm);
     }
 
-    void onStatus(final int memberId, final long repliedNonce, final MemberStatus status)
+    @Override
+    public void onStatus(final int memberId, final long repliedNonce, final MemberStatus status)
     {
         final StatusParts before = partsOf(memberId, repliedNonce);
         status.members = before.addresses;
@@ -255,5 +266,29 @@ public final class AdminRequests
             status.epoch = cluster.epoch();
         }
         onReply(memberId, repliedNonce, status);
+    }
+
+    @Override
+    public void onStartFound(final int memberId, final long nonce, final StartFound found)
+    {
+        onReply(memberId, nonce, found);
+    }
+
+    @Override
+    public void onSnapshotTaken(final int memberId, final long nonce, final SnapshotAnswer snapshot)
+    {
+        onReply(memberId, nonce, snapshot);
+    }
+
+    @Override
+    public void onMemberChanged(final int memberId, final long nonce, final long result, final boolean isDecided)
+    {
+        onReply(memberId, nonce, new Changed(result, isDecided));
+    }
+
+    @Override
+    public void onSavedPosition(final int memberId, final long nonce, final SavedPosition position, final long result)
+    {
+        onReply(memberId, nonce, new Positioned(position, result));
     }
 }

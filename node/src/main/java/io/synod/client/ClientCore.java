@@ -2,10 +2,8 @@
 package io.synod.client;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AckHandler;
-import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.annotation.Internal;
@@ -13,27 +11,14 @@ import io.synod.protocol.CommandList;
 import io.synod.protocol.Proposal;
 import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
-import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
-import io.synod.transport.client.KeyStatus;
-import io.synod.transport.client.LinkStatus;
-import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberState;
-import io.synod.transport.client.MemberStatus;
-import io.synod.transport.client.NamedLogsStatus;
-import io.synod.transport.client.PlacementStatus;
-import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SessionEnd;
-import io.synod.transport.client.SnapshotAnswer;
-import io.synod.transport.client.StartFound;
 
 /**
- * A client's connection to all members: its session if it has one, its queries, and its administrative requests. It
- * sends commands to the leader in order, and resends them until they are acknowledged. Single-threaded, with no sockets
- * and no clock.
- * <p>
- * If a session ends early, the outcome of the requests sent in it stays unknown. Unsent requests go to the next
- * session. A producer's next session reports which requests were stored, so a producer has no unknown outcomes.
+ * A client's connection to all members. It opens and closes the session, if there is one, and routes the members'
+ * responses to the {@link PendingCommands}, the {@link QueryCore} and the {@link AdminRequests}. Single-threaded, with
+ * no sockets and no clock.
  */
 @Internal
 public final class ClientCore extends MemberCore
@@ -51,14 +36,9 @@ public final class ClientCore extends MemberCore
     /** The leader runs a release without atomic appends. */
     public static final long UNSUPPORTED = -100;
 
-    private final RequestWindow window;
-    private final int maxRequests;
-    private final int maxBytes;
-    private final int maxCommandLength;
-    private final Outcomes outcomes = new Outcomes();
     private final SessionRequest sessionRequest;
+    private final PendingCommands commands;
     private final RequestSender sender;
-    private final ReplyWindow answers;
     private final QueryCore queries;
     private final AdminRequests admin;
     private final LongReplies longReplies = new LongReplies();
@@ -67,11 +47,7 @@ public final class ClientCore extends MemberCore
     private ProducerCore producer;
     /** The leader has closed a producer's session unasked, which it does only for a group that fits no entry. */
     private boolean wasGroupRejected;
-    private long resultThrough;
     private long knownChanges;
-    /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
-    private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
-    private AckHandler handler;
 
     /**
      * Starts without a session.
@@ -92,13 +68,10 @@ public final class ClientCore extends MemberCore
         final long seed)
     {
         super(links, times);
-        this.maxRequests = maxRequests;
-        this.maxBytes = maxBytes;
-        this.maxCommandLength = maxCommandLength;
-        window = new RequestWindow(maxRequests, maxBytes);
         sessionRequest = new SessionRequest(seed, times.retryIntervalNs());
-        sender = new RequestSender(window, members, links, times.retryIntervalNs());
-        answers = new ReplyWindow(maxRequests, times.retryIntervalNs(), sender);
+        commands =
+            new PendingCommands(members, links, times.retryIntervalNs(), maxRequests, maxBytes, maxCommandLength);
+        sender = commands.sender();
         queries = new QueryCore(members, links, times, nearest);
         admin = new AdminRequests(members, links, seed);
     }
@@ -119,6 +92,7 @@ public final class ClientCore extends MemberCore
     public void produceAs(final ProducerCore newProducer)
     {
         producer = newProducer;
+        commands.produceAs(newProducer);
         wantSession();
     }
 
@@ -132,7 +106,7 @@ public final class ClientCore extends MemberCore
     public void wantReplies()
     {
         wantSession();
-        answers.want(window.nextRequestId() - 1);
+        commands.wantAnswers();
     }
 
     /**
@@ -143,26 +117,14 @@ public final class ClientCore extends MemberCore
     public long offer(final DirectBuffer buffer, final int offset, final int length)
     {
         wantSession();
-        final long requestId = add(buffer, offset, length);
-        if (requestId > 0)
-        {
-            answers.take(requestId, nowNs);
-            sender.sendReady(maxCommandLength(), nowNs);
-        }
-        return requestId;
+        return sessionId() == 0 ? obstacle() : commands.add(buffer, offset, length, false);
     }
 
     /** As {@link #offer}. The handler also gets the state machine's answer, once, even across failovers. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
         wantReplies();
-        final long requestId = add(buffer, offset, length);
-        if (requestId > 0)
-        {
-            answers.expect(requestId);
-            sender.sendReady(maxCommandLength(), nowNs);
-        }
-        return requestId;
+        return sessionId() == 0 ? obstacle() : commands.add(buffer, offset, length, true);
     }
 
     /**
@@ -173,31 +135,7 @@ public final class ClientCore extends MemberCore
     public long offerAll(final DirectBuffer list, final int offset, final int length, final int count)
     {
         wantSession();
-        if (sessionId() == 0)
-        {
-            return obstacle();
-        }
-        if (members.isLeaderTooOld())
-        {
-            return UNSUPPORTED;
-        }
-        if (count >= maxRequests || RequestWindow.weight(length, count) > maxCommandLength())
-        {
-            return Appender.TOO_LONG;
-        }
-        final long firstId =
-            answers.hasRoom(window.nextRequestId() + count - 1) ? window.addAll(list, offset, length, count) : 0;
-        if (firstId == 0)
-        {
-            return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
-        }
-        for (long requestId = firstId; requestId < firstId + count; requestId++)
-        {
-            outcomes.put(requestId, Appender.PENDING);
-            answers.take(requestId, nowNs);
-        }
-        sender.sendReady(maxCommandLength(), nowNs);
-        return firstId;
+        return sessionId() == 0 ? obstacle() : commands.addAll(list, offset, length, count);
     }
 
     /**
@@ -209,33 +147,14 @@ public final class ClientCore extends MemberCore
         final long firstNumber, final DirectBuffer buffer, final int offset, final int length, final int count)
     {
         final long code = producer.failure() != null ? ProducerCore.FAILED :
-            sessionId() == 0 ? obstacle() : producer.judge(firstNumber, count, window.size());
+            sessionId() == 0 ? obstacle() : producer.judge(firstNumber, count, commands.size());
         return code != 0 ? code : count == 1 ? offer(buffer, offset, length) : offerAll(buffer, offset, length, count);
-    }
-
-    private long add(final DirectBuffer buffer, final int offset, final int length)
-    {
-        if (sessionId() == 0)
-        {
-            return obstacle();
-        }
-        if (length > maxCommandLength())
-        {
-            return Appender.TOO_LONG;
-        }
-        final long requestId = answers.hasRoom(window.nextRequestId()) ? window.add(buffer, offset, length) : 0;
-        if (requestId == 0)
-        {
-            return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
-        }
-        outcomes.put(requestId, Appender.PENDING);
-        return requestId;
     }
 
     /** Sends the commands offered since the last step. Call this before the connection does its work. */
     public int flush()
     {
-        return window.isEmpty() ? 0 : sender.send(maxCommandLength(), nowNs);
+        return commands.flush();
     }
 
     /**
@@ -248,7 +167,7 @@ public final class ClientCore extends MemberCore
     public void onTime(final long now, final AckHandler ackHandler, final AnswerHandler queryHandler)
     {
         nowNs = now;
-        handler = ackHandler;
+        commands.onTime(now, ackHandler);
         queries.onTime(now, queryHandler);
         members.onTime(now);
     }
@@ -270,7 +189,7 @@ public final class ClientCore extends MemberCore
         if (members.changes() != knownChanges)
         {
             knownChanges = members.changes();
-            sender.rewind(window.firstRequestId(), nowNs);
+            commands.rewind();
             sessionRequest.hurry();
         }
         if (members.leader() == Members.NOBODY || !isSessionWanted)
@@ -281,10 +200,8 @@ public final class ClientCore extends MemberCore
         {
             return producer == null ? sessionRequest.open(links.outbox(members.leader()), nowNs) : openProducer();
         }
-        sender.retry(nowNs);
-        final int asked = answers.ask(
-            links.outbox(members.leader()), members.changes(), window.firstRequestId() - 1, nowNs);
-        final long refusal = window.isEmpty() ? 0 : refusalOf(window.firstRequestId());
+        final int asked = commands.retry();
+        final long refusal = commands.refusalOfFirst();
         return asked + (refusal != 0 ? refuseFirst(refusal) : flush());
     }
 
@@ -295,16 +212,6 @@ public final class ClientCore extends MemberCore
             onProducerRejected(Proposal.OLDER_MEMBER, 0);
         }
         return producer.failure() == null ? sessionRequest.open(links.outbox(members.leader()), producer, nowNs) : 0;
-    }
-
-    /** Why this leader would reject a request that was acceptable to an earlier one; 0 if it would not. */
-    private long refusalOf(final long requestId)
-    {
-        if (window.weight(requestId) > maxCommandLength())
-        {
-            return Appender.TOO_LONG;
-        }
-        return members.isLeaderTooOld() && window.groupSize(requestId) > 1 ? UNSUPPORTED : 0;
     }
 
     /**
@@ -318,31 +225,8 @@ public final class ClientCore extends MemberCore
         {
             return sessionRequest.close(links.outbox(members.leader()), sessionId(), nowNs);
         }
-        refuseUnsent(reason);
+        commands.refuseFirst(reason);
         return 1;
-    }
-
-    private void refuseUnsent(final long reason)
-    {
-        refuse(window.groupSize(window.firstRequestId()), reason);
-        if (producer != null)
-        {
-            // The numbers of its later commands no longer follow the last one.
-            refuse(window.size(), ProducerCore.OUT_OF_ORDER);
-        }
-    }
-
-    private void refuse(final int count, final long reason)
-    {
-        for (int i = 0; i < count; i++)
-        {
-            final long requestId = window.firstRequestId();
-            window.removeFirst();
-            sender.skipRemoved();
-            outcomes.put(requestId, reason);
-            answers.take(requestId, nowNs);
-            handler.onRefused(requestId, reason);
-        }
     }
 
     /**
@@ -352,7 +236,7 @@ public final class ClientCore extends MemberCore
      */
     public long outcomeOf(final long requestId)
     {
-        return outcomes.get(requestId, window.firstRequestId(), window.nextRequestId());
+        return commands.outcomeOf(requestId);
     }
 
     /**
@@ -395,6 +279,7 @@ public final class ClientCore extends MemberCore
         return queries;
     }
 
+    @Override
     public AdminRequests admin()
     {
         return admin;
@@ -407,18 +292,13 @@ public final class ClientCore extends MemberCore
 
     public int inFlight()
     {
-        return window.size();
+        return commands.size();
     }
 
-    /**
-     * The longest command that can be offered now, in bytes.
-     *
-     * @return the minimum of the leader's limit, a frame's payload, and the size of the request buffer.
-     */
+    /** The longest command that can be offered now, in bytes. */
     public int maxCommandLength()
     {
-        final int taken = members.maxCommandLength() == 0 ? maxCommandLength : members.maxCommandLength();
-        return Math.min(taken, Math.min(links.maxCommandLength(), maxBytes - RequestWindow.HEAD_LENGTH));
+        return commands.maxCommandLength();
     }
 
     @Override
@@ -465,37 +345,16 @@ public final class ClientCore extends MemberCore
         producer.onOpened(state);
         if (producer.failure() == null)
         {
-            acknowledgeStored(firstNumber);
+            commands.acknowledgeStored(firstNumber);
         }
         else
         {
-            refuse(window.size(), ProducerCore.FAILED);
+            commands.refuseAll(ProducerCore.FAILED);
         }
         sender.begin(result, nowNs);
-        if (wasGroupRejected && !window.isEmpty() && window.groupSize(window.firstRequestId()) > 1)
+        if (wasGroupRejected && commands.startsWithGroup())
         {
-            refuseUnsent(Appender.TOO_LONG);
-        }
-    }
-
-    /** Completes the requests that the producer's previous session has stored, but not acknowledged. */
-    private void acknowledgeStored(final long firstNumber)
-    {
-        long number = firstNumber;
-        while (!window.isEmpty() && number <= producer.lastNumber())
-        {
-            final int size = window.groupSize(window.firstRequestId());
-            if (number + size - 1 > producer.lastNumber())
-            {
-                // Another instance with the same epoch has appended a part of this group.
-                refuse(window.size(), ProducerCore.OUT_OF_ORDER);
-                return;
-            }
-            for (int i = 0; i < size; i++)
-            {
-                done(window.firstRequestId(), producer.sequenceOf(number + i), Acknowledged.WRITTEN);
-            }
-            number += size;
+            commands.refuseFirst(Appender.TOO_LONG);
         }
     }
 
@@ -507,53 +366,17 @@ public final class ClientCore extends MemberCore
         }
         else if (producer.failure() != null)
         {
-            refuse(window.size(), ProducerCore.FAILED);
+            commands.refuseAll(ProducerCore.FAILED);
         }
     }
 
     @Override
     public void onAcks(final int memberId, final AckRuns runs)
     {
-        if (runs.sessionId() != sessionId())
+        if (runs.sessionId() == sessionId())
         {
-            return;
+            commands.onAcks(runs);
         }
-        final Acknowledged durability = Acknowledged.ofCode(runs.durability());
-        for (int i = 0; i < runs.size(); i++)
-        {
-            final long first = sender.requestId(runs.firstRequestId(i));
-            for (int k = 0; k < runs.requests(i); k++)
-            {
-                // Skip duplicates, and requests that follow one whose acknowledgement was lost.
-                final long place = first + k - window.firstRequestId();
-                if (place >= 0 && !window.isEmpty() && place < window.groupSize(window.firstRequestId()))
-                {
-                    acknowledgeFirst(runs.firstSequence(i) + k - place, durability);
-                }
-            }
-        }
-    }
-
-    /** Completes the oldest request or group. A group is one entry, so any of its acknowledgements counts for all. */
-    private void acknowledgeFirst(final long firstSequence, final Acknowledged durability)
-    {
-        for (int i = 0, size = window.groupSize(window.firstRequestId()); i < size; i++)
-        {
-            if (producer != null)
-            {
-                producer.onAcknowledged(firstSequence + i);
-            }
-            done(window.firstRequestId(), firstSequence + i, durability);
-        }
-    }
-
-    private void done(final long requestId, final long sequence, final Acknowledged durability)
-    {
-        final int length = window.length(requestId);
-        window.removeFirst();
-        sender.onAnswered(length, nowNs);
-        outcomes.put(requestId, sequence);
-        handler.onAck(requestId, sequence, durability);
     }
 
     @Override
@@ -572,19 +395,10 @@ public final class ClientCore extends MemberCore
         {
             return;
         }
-        wasGroupRejected = reason == SessionEnd.CLOSED && !window.isEmpty() && refusalOf(window.firstRequestId()) == 0;
+        wasGroupRejected = reason == SessionEnd.CLOSED && commands.size() > 0 && commands.refusalOfFirst() == 0;
         sender.end();
         sessionRequest.renew();
-        // Members discard a session's answers when it ends.
-        answers.lose(window.firstRequestId() - 1, handler, nowNs);
-        while (producer == null && !window.isEmpty() && sender.wasSent(window.firstRequestId()))
-        {
-            final long requestId = window.firstRequestId();
-            window.removeFirst();
-            outcomes.put(requestId, Appender.UNKNOWN);
-            answers.take(requestId, nowNs);
-            handler.onUnknown(requestId);
-        }
+        commands.onSessionEnded();
     }
 
     @Override
@@ -597,16 +411,9 @@ public final class ClientCore extends MemberCore
         final int offset,
         final int length)
     {
-        final long id = sender.requestId(requestId);
-        // A new leader may resend results that an earlier leader already sent.
-        final boolean isNew = answers.isWanted() ? answers.lacks(id) : id > resultThrough;
-        if (session == sessionId() && isNew && id < window.nextRequestId())
+        if (session == sessionId())
         {
-            resultThrough = Math.max(resultThrough, id);
-            answers.take(id, length, nowNs);
-            answer.wrap(buffer, 0, offset + length);
-            handler.onResult(id, sequence, answer, offset, length);
-            answer.wrap(answer, 0, 0);
+            commands.onResult(requestId, sequence, buffer, offset, length);
         }
     }
 
@@ -626,7 +433,7 @@ public final class ClientCore extends MemberCore
         else if (source == sessionId())
         {
             // The leader hosts no state machine, so the acknowledged commands will get no answers.
-            answers.lose(window.firstRequestId() - 1, handler, nowNs);
+            commands.onAnswersLost();
         }
     }
 
@@ -636,7 +443,7 @@ public final class ClientCore extends MemberCore
         members.onAnswerPart(memberId);
         if (part.requestId() != AnswerPart.QUERY)
         {
-            answers.onPart(nowNs);
+            commands.onAnswerPart();
         }
         longReplies.add(memberId, part, this);
     }
@@ -646,79 +453,7 @@ public final class ClientCore extends MemberCore
     {
         if (session == sessionId())
         {
-            answers.lose(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
+            commands.onAnswersLost(throughRequest);
         }
-    }
-
-    @Override
-    public void onMemberList(final int memberId, final long nonce, final String addresses)
-    {
-        admin.onMemberList(memberId, nonce, addresses);
-    }
-
-    @Override
-    public void onLogStatus(final int memberId, final long nonce, final LogStatus log)
-    {
-        admin.onLogStatus(memberId, nonce, log);
-    }
-
-    @Override
-    public void onKeyStatus(final int memberId, final long nonce, final KeyStatus keys)
-    {
-        admin.onKeyStatus(memberId, nonce, keys);
-    }
-
-    @Override
-    public void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus namedLogs)
-    {
-        admin.onNamedLogsStatus(memberId, nonce, namedLogs);
-    }
-
-    @Override
-    public void onPlacementStatus(final int memberId, final long nonce, final PlacementStatus placement)
-    {
-        admin.onPlacementStatus(memberId, nonce, placement);
-    }
-
-    @Override
-    public void onLinkStatus(final int memberId, final long nonce, final LinkStatus link)
-    {
-        admin.onLinkStatus(memberId, nonce, link);
-    }
-
-    @Override
-    public void onAlarm(final int memberId, final long nonce, final Alarm alarm)
-    {
-        admin.onAlarm(memberId, nonce, alarm);
-    }
-
-    @Override
-    public void onStatus(final int memberId, final long nonce, final MemberStatus status)
-    {
-        admin.onStatus(memberId, nonce, status);
-    }
-
-    @Override
-    public void onStartFound(final int memberId, final long nonce, final StartFound found)
-    {
-        admin.onReply(memberId, nonce, found);
-    }
-
-    @Override
-    public void onSnapshotTaken(final int memberId, final long nonce, final SnapshotAnswer snapshot)
-    {
-        admin.onReply(memberId, nonce, snapshot);
-    }
-
-    @Override
-    public void onMemberChanged(final int memberId, final long nonce, final long result, final boolean isDecided)
-    {
-        admin.onReply(memberId, nonce, new AdminRequests.Changed(result, isDecided));
-    }
-
-    @Override
-    public void onSavedPosition(final int memberId, final long nonce, final SavedPosition position, final long result)
-    {
-        admin.onReply(memberId, nonce, new AdminRequests.Positioned(position, result));
     }
 }

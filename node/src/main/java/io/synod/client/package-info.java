@@ -4,7 +4,7 @@
  * the position of a subscription.
  *
  * <pre>
- *   ClientCore ----&gt; SessionRequest, RequestWindow, QueryCore, AdminRequests     SubscriberCore
+ *   ClientCore ----&gt; SessionRequest, PendingCommands, QueryCore, AdminRequests   SubscriberCore
  *          \                                                                       /
  *           +----------------------&gt;  Members, MemberLinks  &lt;---------------------+
  * </pre>

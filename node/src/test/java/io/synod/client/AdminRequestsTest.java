@@ -54,12 +54,12 @@ final class AdminRequestsTest
         core.onMemberState(1, state(256, false));
         assertEquals(List.of("1: status"), pass(1));
 
-        core.onMemberList(1, SEED + 1, "a,b");
-        core.onStatus(1, SEED + 1, new MemberStatus());
+        core.admin().onMemberList(1, SEED + 1, "a,b");
+        core.admin().onStatus(1, SEED + 1, new MemberStatus());
         assertEquals(List.of("0: status"), pass(REPEAT_NS));
         assertTrue(core.admin().isWaiting());
 
-        core.onStatus(0, SEED + 1, new MemberStatus());
+        core.admin().onStatus(0, SEED + 1, new MemberStatus());
         assertFalse(core.admin().isWaiting());
         assertEquals(List.of("1 a,b", "0 "), replies);
         assertEquals(List.of(), pass(REPEAT_NS));
@@ -109,13 +109,13 @@ final class AdminRequestsTest
     {
         askForStatus(0);
         askForStatus(0);
-        core.onMemberList(0, SEED + 1, "earlier");
-        core.onStatus(0, SEED + 1, new MemberStatus());
-        core.onStatus(0, SEED + 2, new MemberStatus());
+        core.admin().onMemberList(0, SEED + 1, "earlier");
+        core.admin().onStatus(0, SEED + 1, new MemberStatus());
+        core.admin().onStatus(0, SEED + 2, new MemberStatus());
 
         askForStatus(0);
         core.admin().cancel();
-        core.onStatus(0, SEED + 3, new MemberStatus());
+        core.admin().onStatus(0, SEED + 3, new MemberStatus());
 
         assertEquals(List.of("0 "), replies);
     }

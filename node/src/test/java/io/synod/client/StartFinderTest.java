@@ -36,7 +36,7 @@ final class StartFinderTest
     {
         for (int i = 0; i < count; i++)
         {
-            core.onStatus(memberId, NONCE, new MemberStatus());
+            core.admin().onStatus(memberId, NONCE, new MemberStatus());
         }
     }
 
@@ -47,11 +47,11 @@ final class StartFinderTest
         core.work();
         assertEquals(List.of("0: askStart -1 billing", "0: status"), said.take());
 
-        core.onStartFound(0, NONCE, StartFound.PENDING);
+        core.admin().onStartFound(0, NONCE, StartFound.PENDING);
         sendStatuses(0, 10);
         assertFalse(finder.isDone());
 
-        core.onStartFound(0, NONCE, new StartFound(9, 4));
+        core.admin().onStartFound(0, NONCE, new StartFound(9, 4));
         assertTrue(finder.isDone());
         assertEquals(new StartFound(9, 4), finder.result());
     }
@@ -74,9 +74,9 @@ final class StartFinderTest
         for (int higher = 0; higher <= 1; higher++)
         {
             finder.findTime(AdminRequests.ALL, 5);
-            core.onStartFound(0, NONCE + higher, new StartFound(higher == 0 ? 70 : 1, 0));
+            core.admin().onStartFound(0, NONCE + higher, new StartFound(higher == 0 ? 70 : 1, 0));
             assertFalse(finder.isDone());
-            core.onStartFound(1, NONCE + higher, new StartFound(higher == 1 ? 70 : 1, 0));
+            core.admin().onStartFound(1, NONCE + higher, new StartFound(higher == 1 ? 70 : 1, 0));
             assertTrue(finder.isDone());
             assertEquals(70, finder.result().sequence());
         }
@@ -86,11 +86,11 @@ final class StartFinderTest
     void oneUpgradedMemberIsEnoughForATime()
     {
         finder.findTime(AdminRequests.ALL, 5);
-        core.onStartFound(1, NONCE, StartFound.PENDING);
+        core.admin().onStartFound(1, NONCE, StartFound.PENDING);
         sendStatuses(0, 3);
         assertFalse(finder.isDone());
 
-        core.onStartFound(1, NONCE, new StartFound(70, 0));
+        core.admin().onStartFound(1, NONCE, new StartFound(70, 0));
         assertTrue(finder.isDone());
         assertEquals(70, finder.result().sequence());
     }
@@ -99,7 +99,7 @@ final class StartFinderTest
     void aSilentMemberDelaysATimeByOneTimeout()
     {
         finder.findTime(AdminRequests.ALL, 5);
-        core.onStartFound(1, NONCE, new StartFound(70, 0));
+        core.admin().onStartFound(1, NONCE, new StartFound(70, 0));
         core.onTime(TIMES.memberTimeoutNs() - 1);
         assertFalse(finder.isDone());
 

@@ -14,6 +14,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.node.ClientConfig;
+import io.synod.transport.client.AdminReplyInbox;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyInbox;
@@ -94,13 +95,18 @@ public final class RawClient implements AutoCloseable
             this.memberId = memberId;
             final InvocationHandler recorder = (proxy, method, arguments) ->
             {
+                if (method.getName().equals("admin"))
+                {
+                    return proxy;
+                }
                 final List<Object> call = new ArrayList<>(Arrays.asList(arguments));
                 call.set(0, method.getName());
                 received.add(call);
                 return method.getReturnType() == boolean.class ? true : null;
             };
             final Object inbox = Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[]{ReplyInbox.class, CommandsInbox.class}, recorder);
+                getClass().getClassLoader(),
+                new Class<?>[]{ReplyInbox.class, AdminReplyInbox.class, CommandsInbox.class}, recorder);
             connection.hear((ReplyInbox)inbox, (CommandsInbox)inbox);
         }
 

@@ -11,7 +11,7 @@ final class ClientMutants
     private static final String ANSWERS = "server/DueReplies.java";
     private static final String PROPOSAL = "server/PendingProposal.java";
     private static final String WATCH = "server/SessionWatch.java";
-    private static final String CLIENT = "client/ClientCore.java";
+    private static final String CLIENT = "client/PendingCommands.java";
     private static final String SENDER = "client/RequestSender.java";
     private static final String WINDOW = "client/RequestWindow.java";
     private static final String SUBSCRIBER = "client/SubscriberCore.java";

@@ -17,7 +17,7 @@ final class ProducerMutants
             "known != null && known.sessionId() < 0 ?")
             .and(TABLE, "before == null || !before.hasSession(),", "true,"),
         Mutant.of("A producer resends what its previous session has stored", "I22", CLIENT,
-            "            acknowledgeStored(firstNumber);\n",
+            "            commands.acknowledgeStored(firstNumber);\n",
             ""),
         Mutant.of("A fenced producer may resume", "I22", TABLE,
             "case RESUME -> isOwn;",

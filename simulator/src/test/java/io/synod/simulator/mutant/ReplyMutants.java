@@ -28,7 +28,8 @@ final class ReplyMutants
             "        if (nextSlot > 0)\n"),
         Mutant.of("An early answer leaves before the ballot of its query is confirmed", "answers", QUERIES,
             "            query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));\n",
-            "            query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));\n query.send(sink);\n"),
+            "            query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));\n" +
+                " query.send(sink);\n"),
         Mutant.of("Members keep one answer for each client", "V2", KEPT,
             "drop(session, requestId - window);",
             "drop(session, requestId - 1);"),

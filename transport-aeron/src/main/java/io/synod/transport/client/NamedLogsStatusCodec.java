@@ -56,7 +56,7 @@ final class NamedLogsStatusCodec
         final int offset,
         final FrameLayout layout,
         final int memberId,
-        final ReplyInbox inbox)
+        final AdminReplyInbox inbox)
     {
         final NamedLogsStatusDecoder frame = new NamedLogsStatusDecoder()
             .wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());

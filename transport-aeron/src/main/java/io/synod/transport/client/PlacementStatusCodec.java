@@ -60,7 +60,7 @@ final class PlacementStatusCodec
         final int offset,
         final FrameLayout layout,
         final int memberId,
-        final ReplyInbox inbox)
+        final AdminReplyInbox inbox)
     {
         final PlacementStatusDecoder frame = new PlacementStatusDecoder()
             .wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());

@@ -15,6 +15,12 @@ public interface ReplyInbox
 {
     void onMemberState(int memberId, MemberState state);
 
+    /** Returns the receiver of the responses to administrative requests. */
+    default AdminReplyInbox admin()
+    {
+        return AdminReplyInbox.NONE;
+    }
+
     default void onSessionOpened(final int memberId, final long nonce, final long result)
     {
         // Only clients that append need this.
@@ -71,69 +77,6 @@ public interface ReplyInbox
     }
 
     default void onAnswersLost(final int memberId, final long sessionId, final long throughRequest)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onMemberList(final int memberId, final long nonce, final String members)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onLogStatus(final int memberId, final long nonce, final LogStatus status)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onKeyStatus(final int memberId, final long nonce, final KeyStatus status)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onNamedLogsStatus(final int memberId, final long nonce, final NamedLogsStatus status)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onPlacementStatus(final int memberId, final long nonce, final PlacementStatus status)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onAlarm(final int memberId, final long nonce, final Alarm alarm)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onStartFound(final int memberId, final long nonce, final StartFound found)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onSnapshotTaken(final int memberId, final long nonce, final SnapshotAnswer answer)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onSavedPosition(
-        final int memberId, final long nonce, final SavedPosition position, final long result)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    default void onStatus(final int memberId, final long nonce, final MemberStatus status)
-    {
-        // Only clients that send such a request need this.
-    }
-
-    /** Members of earlier releases respond before the change is decided, and send nothing when it is. */
-    default void onMemberChanged(
-        final int memberId, final long nonce, final long result, final boolean isDecided)
     {
         // Only clients that send such a request need this.
     }

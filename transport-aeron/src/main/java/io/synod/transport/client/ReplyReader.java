@@ -87,9 +87,9 @@ final class ReplyReader
             case MemberListDecoder.TEMPLATE_ID -> onMemberList(buffer, offset, layout, memberId);
             case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
             case NamedLogsStatusDecoder.TEMPLATE_ID ->
-                NamedLogsStatusCodec.read(buffer, offset, layout, memberId, inbox);
+                NamedLogsStatusCodec.read(buffer, offset, layout, memberId, inbox.admin());
             case PlacementStatusDecoder.TEMPLATE_ID ->
-                PlacementStatusCodec.read(buffer, offset, layout, memberId, inbox);
+                PlacementStatusCodec.read(buffer, offset, layout, memberId, inbox.admin());
             case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
             case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(buffer, block, layout, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);
@@ -279,7 +279,7 @@ final class ReplyReader
         final FrameError refusal = statusReader.read(buffer, block, layout);
         if (refusal == FrameError.NONE)
         {
-            inbox.onStatus(memberId, statusReader.nonce(), statusReader.status());
+            inbox.admin().onStatus(memberId, statusReader.nonce(), statusReader.status());
         }
         return refusal;
     }
@@ -290,7 +290,7 @@ final class ReplyReader
         final FrameError refusal = logStatusReader.read(buffer, block, layout);
         if (refusal == FrameError.NONE)
         {
-            inbox.onLogStatus(memberId, logStatusReader.nonce(), logStatusReader.status());
+            inbox.admin().onLogStatus(memberId, logStatusReader.nonce(), logStatusReader.status());
         }
         return refusal;
     }
@@ -304,7 +304,7 @@ final class ReplyReader
         {
             return FrameError.SEQUENCE;
         }
-        inbox.onStartFound(memberId, startFound.nonce(), found);
+        inbox.admin().onStartFound(memberId, startFound.nonce(), found);
         return FrameError.NONE;
     }
 
@@ -329,7 +329,7 @@ final class ReplyReader
         {
             return FrameError.RANGE;
         }
-        inbox.onSnapshotTaken(memberId, snapshotTaken.nonce(), new SnapshotAnswer(
+        inbox.admin().onSnapshotTaken(memberId, snapshotTaken.nonce(), new SnapshotAnswer(
             outcome, snapshotTaken.slot(), snapshotTaken.sequence(), snapshotTaken.length()));
         return FrameError.NONE;
     }
@@ -347,7 +347,7 @@ final class ReplyReader
         {
             return FrameError.CHANNEL;
         }
-        inbox.onMemberList(
+        inbox.admin().onMemberList(
             memberId, memberList.nonce(), buffer.getStringWithoutLengthAscii(from, layout.bodyLength()));
         return FrameError.NONE;
     }
@@ -378,7 +378,7 @@ final class ReplyReader
         final SavedPosition position = new SavedPosition(
             buffer.getStringWithoutLengthAscii(from, length), savedPosition.nextSequence(), savedPosition.savedNs(),
             savedPosition.timeNs(), savedPosition.decidedSequence());
-        inbox.onSavedPosition(memberId, savedPosition.nonce(), position, savedPosition.result());
+        inbox.admin().onSavedPosition(memberId, savedPosition.nonce(), position, savedPosition.result());
         return FrameError.NONE;
     }
 
@@ -396,7 +396,7 @@ final class ReplyReader
         {
             return FrameError.FLAGS;
         }
-        inbox.onMemberChanged(memberId, memberChanged.nonce(), result, memberChanged.isDecided() == 1);
+        inbox.admin().onMemberChanged(memberId, memberChanged.nonce(), result, memberChanged.isDecided() == 1);
         return FrameError.NONE;
     }
 
@@ -427,7 +427,7 @@ final class ReplyReader
         final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
     {
         keyStatus.wrap(buffer, block, layout.blockLength(), layout.version());
-        inbox.onKeyStatus(
+        inbox.admin().onKeyStatus(
             memberId, keyStatus.nonce(), new KeyStatus(keyStatus.fingerprint(), keyStatus.unknownSecretPeers()));
         return FrameError.NONE;
     }
@@ -446,7 +446,7 @@ final class ReplyReader
         {
             return FrameError.RANGE;
         }
-        inbox.onLinkStatus(memberId, link.nonce(), new LinkStatus(link.peerId(), link.roundTripNs(),
+        inbox.admin().onLinkStatus(memberId, link.nonce(), new LinkStatus(link.peerId(), link.roundTripNs(),
             link.lostPerMillion(), link.sentBytes(), link.resentBytes(), link.reducedMtuLength(),
             link.receiveBufferLimit(), link.offloadedBytes()));
         return FrameError.NONE;
@@ -466,7 +466,7 @@ final class ReplyReader
         {
             return FrameError.CODE;
         }
-        inbox.onAlarm(memberId, alarm.nonce(), new Alarm(
+        inbox.admin().onAlarm(memberId, alarm.nonce(), new Alarm(
             AlarmKind.of(alarm.kind()), alarm.ageMs(), buffer.getStringWithoutLengthAscii(from, length)));
         return FrameError.NONE;
     }

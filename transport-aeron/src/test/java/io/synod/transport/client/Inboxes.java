@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-/** All that client and member can be told. */
-interface Inboxes extends RequestInbox, ReplyInbox, CommandsInbox
+/** Receives all messages between clients and members. */
+interface Inboxes extends RequestInbox, ReplyInbox, AdminReplyInbox, CommandsInbox
 {
+    @Override
+    default AdminReplyInbox admin()
+    {
+        return this;
+    }
 }

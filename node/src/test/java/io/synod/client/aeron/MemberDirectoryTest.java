@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Which members a client connects to. */
-final class ClusterNewsTest
+final class MemberDirectoryTest
 {
     private static final MemberAddresses FIRST = MemberAddresses.parse("0=10.0.0.1:9000");
     private static final String MOVED = "0=10.0.0.2:9000";
 
-    private final ClusterNews news = new ClusterNews();
+    private final MemberDirectory directory = new MemberDirectory(FIRST);
 
     private static ClusterMembers at(final int epoch, final String addresses)
     {
@@ -25,39 +25,40 @@ final class ClusterNewsTest
 
     private void assertFollows(final MemberAddresses from, final String expected)
     {
-        assertTrue(news.isNew());
-        assertEquals(MemberAddresses.parse(expected).address(0), news.take(from, id -> false).address(0));
-        assertFalse(news.isNew());
+        directory.use(from);
+        assertTrue(directory.isCheckDue());
+        assertEquals(MemberAddresses.parse(expected).address(0), directory.changedAddresses(id -> false).address(0));
+        assertFalse(directory.isCheckDue());
     }
 
     @Test
-    void olderEpochIsNoNews()
+    void membershipOfAnOlderEpochIsIgnored()
     {
-        news.hear(at(7, MOVED));
+        directory.onReported(at(7, MOVED));
         assertFollows(FIRST, MOVED);
-        news.hear(at(6, "0=10.0.0.1:9000"));
-        assertFalse(news.isNew());
+        directory.onReported(at(6, "0=10.0.0.1:9000"));
+        assertFalse(directory.isCheckDue());
     }
 
-    /** Its epochs begin at 1. Members say who they are before they say which cluster they belong to. */
+    /** Its epochs begin at 1. Members report the membership before the formation id. */
     @Test
     void membersOfARestoredClusterAreFollowed()
     {
         // given
-        news.hear(at(7, "0=10.0.0.1:9000"));
-        news.take(FIRST, id -> false);
+        directory.onReported(at(7, "0=10.0.0.1:9000"));
+        directory.changedAddresses(id -> false);
 
         // when
-        news.hear(at(1, MOVED));
-        assertFalse(news.isNew());
-        news.replace(55, at(1, MOVED));
+        directory.onReported(at(1, MOVED));
+        assertFalse(directory.isCheckDue());
+        directory.replace(55, at(1, MOVED));
 
         // then
         assertFollows(FIRST, MOVED);
 
-        // when: another line hears of it, after the members have changed
-        news.hear(at(2, "0=10.0.0.3:9000"));
-        news.replace(55, at(1, MOVED));
+        // when: another connection reports the replacement, after the membership has changed
+        directory.onReported(at(2, "0=10.0.0.3:9000"));
+        directory.replace(55, at(1, MOVED));
 
         // then
         assertFollows(MemberAddresses.parse(MOVED), "0=10.0.0.3:9000");

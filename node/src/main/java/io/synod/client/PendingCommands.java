@@ -1,0 +1,323 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.AckHandler;
+import io.synod.Acknowledged;
+import io.synod.Appender;
+import io.synod.protocol.CommandList;
+import io.synod.transport.client.AckRuns;
+
+/**
+ * A client's commands, from the offer until their outcome and the state machine's answer are reported. They are sent to
+ * the leader in order, and resent until they are acknowledged.
+ * <p>
+ * If a session ends early, the outcome of the requests sent in it stays unknown. Unsent requests go to the next
+ * session. A producer's next session reports which requests were stored, so a producer has no unknown outcomes.
+ */
+final class PendingCommands
+{
+    private final Members members;
+    private final MemberLinks links;
+    private final int maxRequests;
+    private final int maxBytes;
+    private final int maxCommandLength;
+    private final RequestWindow window;
+    private final RequestSender sender;
+    private final ReplyWindow answers;
+    private final Outcomes outcomes = new Outcomes();
+    /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
+    private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
+    /** Null unless the commands are a producer's. */
+    private ProducerCore producer;
+    private AckHandler handler;
+    private long nowNs;
+    private long resultThrough;
+
+    /** The limits are as for {@link ClientCore}. */
+    PendingCommands(
+        final Members members,
+        final MemberLinks links,
+        final long retryIntervalNs,
+        final int maxRequests,
+        final int maxBytes,
+        final int maxCommandLength)
+    {
+        this.members = members;
+        this.links = links;
+        this.maxRequests = maxRequests;
+        this.maxBytes = maxBytes;
+        this.maxCommandLength = maxCommandLength;
+        window = new RequestWindow(maxRequests, maxBytes);
+        sender = new RequestSender(window, members, links, retryIntervalNs);
+        answers = new ReplyWindow(maxRequests, retryIntervalNs, sender);
+    }
+
+    void produceAs(final ProducerCore newProducer)
+    {
+        producer = newProducer;
+    }
+
+    RequestSender sender()
+    {
+        return sender;
+    }
+
+    int size()
+    {
+        return window.size();
+    }
+
+    /**
+     * The longest command that can be offered now, in bytes.
+     *
+     * @return the minimum of the leader's limit, a frame's payload, and the size of the request buffer.
+     */
+    int maxCommandLength()
+    {
+        final int taken = members.maxCommandLength() == 0 ? maxCommandLength : members.maxCommandLength();
+        return Math.min(taken, Math.min(links.maxCommandLength(), maxBytes - RequestWindow.HEAD_LENGTH));
+    }
+
+    void onTime(final long now, final AckHandler ackHandler)
+    {
+        nowNs = now;
+        handler = ackHandler;
+    }
+
+    /** Tracks the state machine's answers from the next request on. */
+    void wantAnswers()
+    {
+        answers.want(window.nextRequestId() - 1);
+    }
+
+    /** Adds a command to an open session. Returns its request id, or a code of {@link Appender}. */
+    long add(final DirectBuffer buffer, final int offset, final int length, final boolean expectsAnswer)
+    {
+        if (length > maxCommandLength())
+        {
+            return Appender.TOO_LONG;
+        }
+        final long requestId = answers.hasRoom(window.nextRequestId()) ? window.add(buffer, offset, length) : 0;
+        if (requestId == 0)
+        {
+            return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
+        }
+        outcomes.put(requestId, Appender.PENDING);
+        if (expectsAnswer)
+        {
+            answers.expect(requestId);
+        }
+        else
+        {
+            answers.take(requestId, nowNs);
+        }
+        sender.sendReady(maxCommandLength(), nowNs);
+        return requestId;
+    }
+
+    /** As {@link #add}, for a {@link CommandList}. Returns the first request id. */
+    long addAll(final DirectBuffer list, final int offset, final int length, final int count)
+    {
+        if (members.isLeaderTooOld())
+        {
+            return ClientCore.UNSUPPORTED;
+        }
+        if (count >= maxRequests || RequestWindow.weight(length, count) > maxCommandLength())
+        {
+            return Appender.TOO_LONG;
+        }
+        final long firstId =
+            answers.hasRoom(window.nextRequestId() + count - 1) ? window.addAll(list, offset, length, count) : 0;
+        if (firstId == 0)
+        {
+            return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
+        }
+        for (long requestId = firstId; requestId < firstId + count; requestId++)
+        {
+            outcomes.put(requestId, Appender.PENDING);
+            answers.take(requestId, nowNs);
+        }
+        sender.sendReady(maxCommandLength(), nowNs);
+        return firstId;
+    }
+
+    long outcomeOf(final long requestId)
+    {
+        return outcomes.get(requestId, window.firstRequestId(), window.nextRequestId());
+    }
+
+    int flush()
+    {
+        return window.isEmpty() ? 0 : sender.send(maxCommandLength(), nowNs);
+    }
+
+    /** Starts again at the oldest request, for a new leader. */
+    void rewind()
+    {
+        sender.rewind(window.firstRequestId(), nowNs);
+    }
+
+    /** Repeats the requests that have timed out, and asks the leader for missing answers. */
+    int retry()
+    {
+        sender.retry(nowNs);
+        return answers.ask(links.outbox(members.leader()), members.changes(), window.firstRequestId() - 1, nowNs);
+    }
+
+    /** Whether the oldest request belongs to an atomic append. */
+    boolean startsWithGroup()
+    {
+        return !window.isEmpty() && window.groupSize(window.firstRequestId()) > 1;
+    }
+
+    /** Why this leader would reject the oldest request, which an earlier leader allowed; 0 if it would not. */
+    long refusalOfFirst()
+    {
+        if (!window.isEmpty() && window.weight(window.firstRequestId()) > maxCommandLength())
+        {
+            return Appender.TOO_LONG;
+        }
+        return members.isLeaderTooOld() && startsWithGroup() ? ClientCore.UNSUPPORTED : 0;
+    }
+
+    void refuseAll(final long reason)
+    {
+        refuse(window.size(), reason);
+    }
+
+    private void refuse(final int count, final long reason)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            final long requestId = window.firstRequestId();
+            window.removeFirst();
+            sender.skipRemoved();
+            outcomes.put(requestId, reason);
+            answers.take(requestId, nowNs);
+            handler.onRefused(requestId, reason);
+        }
+    }
+
+    /** Completes the requests that the producer's previous session has stored, but not acknowledged. */
+    void acknowledgeStored(final long firstNumber)
+    {
+        long number = firstNumber;
+        while (!window.isEmpty() && number <= producer.lastNumber())
+        {
+            final int size = window.groupSize(window.firstRequestId());
+            if (number + size - 1 > producer.lastNumber())
+            {
+                // Another instance with the same epoch has appended a part of this group.
+                refuseAll(ProducerCore.OUT_OF_ORDER);
+                return;
+            }
+            for (int i = 0; i < size; i++)
+            {
+                done(window.firstRequestId(), producer.sequenceOf(number + i), Acknowledged.WRITTEN);
+            }
+            number += size;
+        }
+    }
+
+    void onAcks(final AckRuns runs)
+    {
+        final Acknowledged durability = Acknowledged.ofCode(runs.durability());
+        for (int i = 0; i < runs.size(); i++)
+        {
+            final long first = sender.requestId(runs.firstRequestId(i));
+            for (int k = 0; k < runs.requests(i); k++)
+            {
+                // Skip duplicates, and requests that follow one whose acknowledgement was lost.
+                final long place = first + k - window.firstRequestId();
+                if (place >= 0 && !window.isEmpty() && place < window.groupSize(window.firstRequestId()))
+                {
+                    acknowledgeFirst(runs.firstSequence(i) + k - place, durability);
+                }
+            }
+        }
+    }
+
+    /** Completes the oldest request or group. A group is one entry, so any of its acknowledgements counts for all. */
+    private void acknowledgeFirst(final long firstSequence, final Acknowledged durability)
+    {
+        for (int i = 0, size = window.groupSize(window.firstRequestId()); i < size; i++)
+        {
+            if (producer != null)
+            {
+                producer.onAcknowledged(firstSequence + i);
+            }
+            done(window.firstRequestId(), firstSequence + i, durability);
+        }
+    }
+
+    private void done(final long requestId, final long sequence, final Acknowledged durability)
+    {
+        final int length = window.length(requestId);
+        window.removeFirst();
+        sender.onAnswered(length, nowNs);
+        outcomes.put(requestId, sequence);
+        handler.onAck(requestId, sequence, durability);
+    }
+
+    void onResult(
+        final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long id = sender.requestId(requestId);
+        // A new leader may resend results that an earlier leader already sent.
+        final boolean isNew = answers.isWanted() ? answers.lacks(id) : id > resultThrough;
+        if (isNew && id < window.nextRequestId())
+        {
+            resultThrough = Math.max(resultThrough, id);
+            answers.take(id, length, nowNs);
+            answer.wrap(buffer, 0, offset + length);
+            handler.onResult(id, sequence, answer, offset, length);
+            answer.wrap(answer, 0, 0);
+        }
+    }
+
+    /** Rejects the oldest request or group, which this session has not sent. */
+    void refuseFirst(final long reason)
+    {
+        refuse(window.groupSize(window.firstRequestId()), reason);
+        if (producer != null)
+        {
+            // The numbers of its later commands no longer follow the last one.
+            refuseAll(ProducerCore.OUT_OF_ORDER);
+        }
+    }
+
+    void onAnswerPart()
+    {
+        answers.onPart(nowNs);
+    }
+
+    /** The acknowledged requests will get no more answers. */
+    void onAnswersLost()
+    {
+        answers.lose(window.firstRequestId() - 1, handler, nowNs);
+    }
+
+    /** As {@link #onAnswersLost()}, up to and including a request as the leader numbers it. */
+    void onAnswersLost(final long throughRequest)
+    {
+        answers.lose(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
+    }
+
+    /** Reports the outcomes that the end of the session leaves unknown. */
+    void onSessionEnded()
+    {
+        // Members discard a session's answers when it ends.
+        onAnswersLost();
+        while (producer == null && !window.isEmpty() && sender.wasSent(window.firstRequestId()))
+        {
+            final long requestId = window.firstRequestId();
+            window.removeFirst();
+            outcomes.put(requestId, Appender.UNKNOWN);
+            answers.take(requestId, nowNs);
+            handler.onUnknown(requestId);
+        }
+    }
+}
