@@ -60,7 +60,12 @@ final class NamedSubscriptionTest
     {
         TestCluster.await("command " + sequence, () ->
         {
-            subscription.poll((int)Math.min(100, Math.max(0, sequence + 1 - subscription.nextSequence())));
+            // One at a time: the poll that finds the saved position can jump ahead and deliver in the same call.
+            int count = 1;
+            while (count > 0 && subscription.nextSequence() <= sequence)
+            {
+                count = subscription.poll(1);
+            }
             return subscription.nextSequence() > sequence;
         });
     }
