@@ -54,6 +54,7 @@
         <module>gateways/connections</module>
         <module>gateways/etcd</module>
         <module>gateways/zookeeper</module>
+        <module>gateways/kafka</module>
         <module>tools/packages</module>
         <module>integrations/jdbc</module>
         <module>integrations/micrometer</module>

@@ -39,6 +39,8 @@ import io.synod.handle.Closing;
 import io.synod.http.MemberNumbers;
 import io.synod.http.MemberPages;
 import io.synod.http.MetricVisitor;
+import io.synod.logs.HostedLog;
+import io.synod.logs.LocalReplica;
 import io.synod.member.Metric;
 import io.synod.options.Option;
 import io.synod.options.OptionValues.Change;
@@ -421,6 +423,21 @@ public final class SynodNode extends FutureLog
     public long leaderBallot()
     {
         return process.member().metrics().get(Metric.LEADER_BALLOT);
+    }
+
+    /** Returns whether this member runs with {@code namedLogs=true}. */
+    public boolean hostsNamedLogs()
+    {
+        return process.logHost() != null;
+    }
+
+    /** Returns the state of this member's replica of a named log; empty if it has none that is running. */
+    @Internal
+    public Optional<LocalReplica> localReplica(final int logId)
+    {
+        final HostedLog log = hostsNamedLogs() ? process.logHost().log(logId) : null;
+        return log == null || log.fault() != null || log.isRemoved() ?
+            Optional.empty() : Optional.of(LocalReplica.of(log.metrics()));
     }
 
     /** Returns how many times this member's journal has been opened, including this time. */

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import org.agrona.CloseHelper;
+
+import io.synod.NamedLogs;
+import io.synod.kafka.cluster.Broker;
+import io.synod.kafka.cluster.Brokers;
+import io.synod.kafka.cluster.Leaders;
+import io.synod.kafka.cluster.MetadataApi;
+import io.synod.kafka.cluster.TopicCache;
+import io.synod.kafka.net.KafkaServer;
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.kafka.records.FetchApi;
+import io.synod.kafka.records.ListOffsetsApi;
+import io.synod.kafka.records.ProduceApi;
+import io.synod.node.SynodNode;
+import io.synod.protocol.ConfigException;
+import io.synod.topics.Topics;
+
+/**
+ * Serves Kafka clients from a member that runs with {@code namedLogs=true}. To them it is the broker with the member's
+ * id, and the gateways of the other members are the other brokers.
+ * <pre>{@code
+ * KafkaGateway gateway = KafkaGateway.start(node, KafkaGatewayConfig.at(new InetSocketAddress("127.0.0.1", 9092)));
+ * }</pre>
+ * Close the gateway before its member.
+ */
+public final class KafkaGateway implements AutoCloseable
+{
+    /** The parts to close, in that order. */
+    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+    private final Apis apis = new Apis();
+    private final KafkaServer server;
+    private final Brokers brokers;
+
+    private KafkaGateway(final SynodNode node, final KafkaGatewayConfig config) throws IOException
+    {
+        final NamedLogs logs = node.logs();
+        final MemoryBudget responseMemory = new MemoryBudget();
+        server = new KafkaServer(config.address(), config.maxConnections(), apis, responseMemory);
+        try
+        {
+            brokers = own(new Brokers(logs, brokerOf(node, config, server.port())));
+            final Leaders leaders = new Leaders(node, brokers);
+            final TopicCache topics = new TopicCache(logs);
+            new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
+                name -> Topics.on(logs).create(name, config.defaultPartitions()) : null).addTo(apis);
+            own(new ProduceApi(topics, leaders, node.config().limits().maxCommandLength(), config.producerExpiry()))
+                .addTo(apis);
+            own(new FetchApi(topics, leaders, responseMemory)).addTo(apis);
+            own(new ListOffsetsApi(logs, topics, leaders)).addTo(apis);
+            brokers.start();
+            server.start();
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            close();
+            throw ex;
+        }
+    }
+
+    /**
+     * Starts a gateway. It does not wait for the cluster: clients that connect early wait instead.
+     *
+     * @throws IOException     if the address cannot be bound.
+     * @throws ConfigException if the member does not host named logs.
+     */
+    public static KafkaGateway start(final SynodNode node, final KafkaGatewayConfig config) throws IOException
+    {
+        Objects.requireNonNull(config, "config must not be null");
+        if (!node.hostsNamedLogs())
+        {
+            throw new ConfigException("the Kafka gateway needs named logs: start all members with namedLogs=true");
+        }
+        return new KafkaGateway(node, config);
+    }
+
+    private <T extends AutoCloseable> T own(final T part)
+    {
+        parts.push(part);
+        return part;
+    }
+
+    private static Broker brokerOf(final SynodNode node, final KafkaGatewayConfig config, final int port)
+    {
+        final int id = node.config().memberId();
+        final InetSocketAddress bound = config.address();
+        return config.advertisedAddress().map(address -> new Broker(id, address.getHostString(), address.getPort()))
+            .orElseGet(() -> new Broker(id, bound.getAddress().isAnyLocalAddress() ?
+            node.config().members().address(id).host() : bound.getHostString(), port));
+    }
+
+    /** Returns the port at which the gateway listens. */
+    public int port()
+    {
+        return server.port();
+    }
+
+    /** Returns the advertised address as {@code host:port}, for a client's {@code bootstrap.servers}. */
+    public String bootstrapServers()
+    {
+        final Broker self = brokers.self();
+        return (self.host().contains(":") ? "[" + self.host() + "]" : self.host()) + ":" + self.port();
+    }
+
+    /** Returns a future that completes when the cluster has a leader and this gateway has registered in it. */
+    public CompletableFuture<Void> ready()
+    {
+        return brokers.registered();
+    }
+
+    /** The requests that are served. */
+    Apis apis()
+    {
+        return apis;
+    }
+
+    /** Closes all connections. The member keeps running, and other gateways take its partitions over. */
+    @Override
+    public synchronized void close()
+    {
+        server.close();
+        CloseHelper.quietCloseAll(parts);
+        parts.clear();
+    }
+}

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+import io.synod.protocol.ConfigException;
+import io.synod.topics.Topics;
+
+/** The options of a {@link KafkaGateway}. Instances are immutable. */
+public final class KafkaGatewayConfig
+{
+    private static final int MAX_PORT = 65_535;
+    private static final Duration MAX_PRODUCER_EXPIRY = Duration.ofDays(366);
+
+    private final InetSocketAddress address;
+    private InetSocketAddress advertised;
+    private boolean createsTopics = true;
+    private int defaultPartitions = 1;
+    private int maxConnections = 4096;
+    private Duration producerExpiry = Duration.ofDays(1);
+
+    private KafkaGatewayConfig(final InetSocketAddress address)
+    {
+        this.address = address;
+    }
+
+    /**
+     * Returns the defaults.
+     *
+     * @param address where the gateway listens. With port 0, it takes any free port.
+     */
+    public static KafkaGatewayConfig at(final InetSocketAddress address)
+    {
+        return new KafkaGatewayConfig(Objects.requireNonNull(address, "address must not be null"));
+    }
+
+    private KafkaGatewayConfig with(final Consumer<KafkaGatewayConfig> change)
+    {
+        final KafkaGatewayConfig copy = new KafkaGatewayConfig(address);
+        copy.advertised = advertised;
+        copy.createsTopics = createsTopics;
+        copy.defaultPartitions = defaultPartitions;
+        copy.maxConnections = maxConnections;
+        copy.producerExpiry = producerExpiry;
+        change.accept(copy);
+        return copy;
+    }
+
+    private static void check(final boolean isValid, final String problem)
+    {
+        if (!isValid)
+        {
+            throw new ConfigException(problem);
+        }
+    }
+
+    /**
+     * Sets the address that clients are told to connect to, as needed behind NAT. By default it is the gateway's own,
+     * with the member's host in place of a wildcard.
+     */
+    public KafkaGatewayConfig withAdvertisedAddress(final String host, final int port)
+    {
+        check(host != null && !host.isBlank() && port > 0 && port <= MAX_PORT,
+            "the advertised address " + host + ":" + port + " must have a host, and a port from 1 to " + MAX_PORT);
+        return with(copy -> copy.advertised = InetSocketAddress.createUnresolved(host, port));
+    }
+
+    /** Sets whether a topic is created when a client that may create it first uses it. The default is true. */
+    public KafkaGatewayConfig withAutoCreateTopics(final boolean isEnabled)
+    {
+        return with(copy -> copy.createsTopics = isEnabled);
+    }
+
+    /** Sets the number of partitions of a topic whose creator names none. The default is 1. */
+    public KafkaGatewayConfig withDefaultPartitions(final int partitions)
+    {
+        check(partitions >= 1 && partitions <= Topics.MAX_PARTITIONS,
+            "the default number of partitions is " + partitions + ", must be from 1 to " + Topics.MAX_PARTITIONS);
+        return with(copy -> copy.defaultPartitions = partitions);
+    }
+
+    /** Sets how many connections can be open. Further ones are closed at once. The default is 4,096. */
+    public KafkaGatewayConfig withMaxConnections(final int connections)
+    {
+        check(connections >= 1, "the limit of connections is " + connections + ", must be at least 1");
+        return with(copy -> copy.maxConnections = connections);
+    }
+
+    /**
+     * Sets how long a partition remembers an unused idempotent producer. The default is one day. A partition remembers
+     * up to 10,000, so shorten it if more are started within that time.
+     */
+    public KafkaGatewayConfig withProducerExpiry(final Duration expiry)
+    {
+        check(expiry != null && expiry.toSeconds() >= 1 && expiry.compareTo(MAX_PRODUCER_EXPIRY) <= 0,
+            "the expiry of producers is " + expiry + ", must be from 1 second to 366 days");
+        return with(copy -> copy.producerExpiry = expiry);
+    }
+
+    /** Returns where the gateway listens. */
+    public InetSocketAddress address()
+    {
+        return address;
+    }
+
+    /** Returns the address that was set with {@link #withAdvertisedAddress}, which is not resolved. */
+    public Optional<InetSocketAddress> advertisedAddress()
+    {
+        return Optional.ofNullable(advertised);
+    }
+
+    /** See {@link #withAutoCreateTopics}. */
+    public boolean autoCreatesTopics()
+    {
+        return createsTopics;
+    }
+
+    /** See {@link #withDefaultPartitions}. */
+    public int defaultPartitions()
+    {
+        return defaultPartitions;
+    }
+
+    /** See {@link #withMaxConnections}. */
+    public int maxConnections()
+    {
+        return maxConnections;
+    }
+
+    /** See {@link #withProducerExpiry}. */
+    public Duration producerExpiry()
+    {
+        return producerExpiry;
+    }
+}

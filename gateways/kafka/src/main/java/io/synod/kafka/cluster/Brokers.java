@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.cluster;
+
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.Consistency;
+import io.synod.NamedLogs;
+import io.synod.failure.Reason;
+import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.store.HeldLease;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.store.Op;
+import io.synod.store.ReadResult;
+import io.synod.store.Store;
+import io.synod.store.Watch;
+
+/**
+ * Registers this gateway in the shared store under a lease, and follows the registrations of the others. Its thread
+ * repeats both after any failure, and keeps the last known list meanwhile.
+ */
+public final class Brokers implements AutoCloseable
+{
+    private static final String PREFIX = "brokers/";
+    private static final Duration LEASE_TTL = Duration.ofSeconds(6);
+    private static final long RETRY_MS = 250;
+    private static final long CLOSE_MS = 1000;
+    private static final long READY_SECONDS = 10;
+
+    private final NamedLogs logs;
+    private final Broker self;
+    private final Thread thread = new Thread(this::run, "synod-kafka-brokers");
+    private final CompletableFuture<Void> registered = new CompletableFuture<>();
+    private volatile GatewayStore store;
+    private volatile SortedMap<Integer, Broker> brokers;
+
+    public Brokers(final NamedLogs logs, final Broker self)
+    {
+        this.logs = logs;
+        this.self = self;
+        brokers = new TreeMap<>(Map.of(self.id(), self));
+        thread.setDaemon(true);
+    }
+
+    public void start()
+    {
+        thread.start();
+    }
+
+    public Broker self()
+    {
+        return self;
+    }
+
+    /** The running gateways by id, always with this one. One that has crashed stays until its lease expires. */
+    public SortedMap<Integer, Broker> all()
+    {
+        return Collections.unmodifiableSortedMap(brokers);
+    }
+
+    /** Completes when this gateway is registered for the first time. */
+    public CompletableFuture<Void> registered()
+    {
+        return registered.copy();
+    }
+
+    /** Returns the current store. While the gateway starts, the future waits for it, for up to ten seconds. */
+    public CompletableFuture<GatewayStore> store()
+    {
+        return registered.isDone() ? CompletableFuture.completedFuture(store) :
+            registered.thenApply(done -> store).orTimeout(READY_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private void run()
+    {
+        GatewayStore open = null;
+        String lastProblem = null;
+        try
+        {
+            while (true)
+            {
+                try
+                {
+                    open = open == null ? GatewayStore.open(logs) : open;
+                    store = open;
+                    register(open.store());
+                }
+                catch (final ExecutionException | RuntimeException ex)
+                {
+                    final Reason reason = KafkaErrors.reasonOf(ex);
+                    if (reason == Reason.CLOSED || reason == Reason.FAULTED)
+                    {
+                        return;
+                    }
+                    lastProblem = report(KafkaErrors.messageOf(ex), lastProblem);
+                    if (open != null && (reason == Reason.NO_SUCH_LOG || reason == Reason.CLUSTER_REPLACED))
+                    {
+                        open.store().close();
+                        open = null;
+                    }
+                }
+                Thread.sleep(RETRY_MS);
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            // The gateway is closing.
+        }
+        finally
+        {
+            if (open != null)
+            {
+                open.store().close();
+            }
+        }
+    }
+
+    private static String report(final String problem, final String lastProblem)
+    {
+        if (!Objects.equals(problem, lastProblem))
+        {
+            System.getLogger("io.synod").log(Level.WARNING, "the Kafka gateway cannot register in the log '" +
+                GatewayStore.LOG_NAME + "', and keeps trying: " + problem);
+        }
+        return problem;
+    }
+
+    /** Returns when the registration has ended. */
+    private void register(final Store shared) throws InterruptedException, ExecutionException
+    {
+        try (HeldLease lease = shared.newLease(LEASE_TTL).get())
+        {
+            shared.put(PREFIX + self.id(), self.address(), lease).get();
+            final ReadResult listed = shared.read(Op.list(KeyRange.prefix(PREFIX)), Consistency.LINEARIZABLE).get();
+            final Map<String, String> addresses = new HashMap<>();
+            listed.keys().forEach(key -> addresses.put(key.key(), key.text()));
+            publish(addresses);
+            try (Watch watch = shared.watch(KeyRange.prefix(PREFIX), listed.revision() + 1, changes ->
+            {
+                changes.forEach(change -> addresses.compute(
+                    change.key(), (key, old) -> change.now().map(KeyValue::text).orElse(null)));
+                publish(addresses);
+            }))
+            {
+                registered.complete(null);
+                CompletableFuture.anyOf(lease.lost(), watch.end()).get();
+            }
+        }
+    }
+
+    private void publish(final Map<String, String> addresses)
+    {
+        final SortedMap<Integer, Broker> all = new TreeMap<>();
+        addresses.forEach((key, address) -> Broker.parse(key.substring(PREFIX.length()), address)
+            .ifPresent(broker -> all.put(broker.id(), broker)));
+        all.put(self.id(), self);
+        brokers = all;
+    }
+
+    /** Ends the registration. */
+    @Override
+    public void close()
+    {
+        thread.interrupt();
+        try
+        {
+            thread.join(CLOSE_MS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.cluster;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.DescribeClusterResponseData.DescribeClusterBroker;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.LogInfo;
+import io.synod.NamedLogs;
+import io.synod.kafka.protocol.Access;
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.kafka.protocol.Request;
+
+/** Serves Metadata and DescribeCluster. Every gateway names itself as the controller, because each can administer. */
+public final class MetadataApi
+{
+    private static final int MAX_VERSION = 13;
+    private static final int MAX_TOPICS = NamedLogs.MAX_LOGS;
+    private static final long CREATION_SECONDS = 10;
+
+    private final Brokers brokers;
+    private final Leaders leaders;
+    private final TopicCache topics;
+    private final Function<String, CompletableFuture<?>> creator;
+
+    /** {@code creator} creates a topic that a client has asked for; it is null if topics are not created that way. */
+    public MetadataApi(
+        final Brokers brokers, final Leaders leaders, final TopicCache topics,
+        final Function<String, CompletableFuture<?>> creator)
+    {
+        this.brokers = brokers;
+        this.leaders = leaders;
+        this.topics = topics;
+        this.creator = creator;
+    }
+
+    public void addTo(final Apis apis)
+    {
+        apis.add(ApiKeys.METADATA, 0, MAX_VERSION, MetadataRequestData.class, this::metadata);
+        apis.add(ApiKeys.DESCRIBE_CLUSTER, 0, 0, DescribeClusterRequestData.class, request -> describeCluster());
+    }
+
+    private CompletableFuture<DescribeClusterResponseData> describeCluster()
+    {
+        return brokers.store().thenApply(store ->
+        {
+            final DescribeClusterResponseData response = new DescribeClusterResponseData()
+                .setClusterId(store.clusterId().toString()).setControllerId(brokers.self().id());
+            brokers.all().values().forEach(broker -> response.brokers().add(
+                new DescribeClusterBroker().setBrokerId(broker.id()).setHost(broker.host()).setPort(broker.port())));
+            return response;
+        });
+    }
+
+    private CompletableFuture<MetadataResponseData> metadata(final Request<MetadataRequestData> request)
+    {
+        return brokers.store().thenCompose(store -> topicsOf(request, store.clusterId()).thenApply(described ->
+        {
+            final MetadataResponseData response = new MetadataResponseData()
+                .setClusterId(store.clusterId().toString()).setControllerId(brokers.self().id());
+            brokers.all().values().forEach(broker -> response.brokers().add(
+                new MetadataResponseBroker().setNodeId(broker.id()).setHost(broker.host()).setPort(broker.port())));
+            response.topics().addAll(described);
+            return response;
+        }));
+    }
+
+    private CompletableFuture<List<MetadataResponseTopic>> topicsOf(
+        final Request<MetadataRequestData> request, final Uuid clusterId)
+    {
+        final List<MetadataRequestTopic> asked = request.data().topics();
+        if (asked == null || (asked.isEmpty() && request.version() == 0))
+        {
+            return visible(request).thenCompose(
+                all -> Futures.all(all.stream().map(topic -> describe(topic, clusterId)).toList()));
+        }
+        if (asked.size() > MAX_TOPICS)
+        {
+            throw Errors.INVALID_REQUEST.exception("a request can name at most " + MAX_TOPICS + " topics");
+        }
+        if (asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID)))
+        {
+            return visible(request).thenCompose(all -> Futures.all(asked.stream().map(MetadataRequestTopic::topicId)
+                .distinct().map(id -> describe(id, all, clusterId)).toList()));
+        }
+        return Futures.all(asked.stream().map(MetadataRequestTopic::name).distinct()
+            .map(name -> Futures.attempt(() -> find(request, name)).thenCompose(topic -> describe(topic, clusterId))
+            .exceptionally(ex -> new MetadataResponseTopic().setName(name).setErrorCode(errorOf(ex).code()))).toList());
+    }
+
+    /** Clients ask again after this code, but some give up at the other transient ones. */
+    private static Errors errorOf(final Throwable failure)
+    {
+        final Errors error = KafkaErrors.of(failure);
+        return error == Errors.REQUEST_TIMED_OUT || error == Errors.NOT_LEADER_OR_FOLLOWER ?
+            Errors.LEADER_NOT_AVAILABLE : error;
+    }
+
+    private CompletableFuture<List<KafkaTopic>> visible(final Request<?> request)
+    {
+        return topics.listAll().thenApply(
+            all -> all.stream().filter(topic -> request.session().access().mayDescribe(topic.name())).toList());
+    }
+
+    private CompletableFuture<KafkaTopic> find(final Request<MetadataRequestData> request, final String kafkaName)
+    {
+        final String name = TopicNames.toSynod(kafkaName);
+        final Access access = request.session().access();
+        if (!access.mayDescribe(name))
+        {
+            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
+        }
+        final boolean mayCreate =
+            creator != null && request.data().allowAutoTopicCreation() && access.mayAdminister(name);
+        return topics.refresh(name).exceptionallyCompose(ex ->
+            mayCreate && KafkaErrors.of(ex) == Errors.UNKNOWN_TOPIC_OR_PARTITION ?
+            creator.apply(name).thenCompose(created -> topics.lookUp(name))
+            .orTimeout(CREATION_SECONDS, TimeUnit.SECONDS) : CompletableFuture.failedFuture(ex));
+    }
+
+    private CompletableFuture<MetadataResponseTopic> describe(
+        final Uuid id, final List<KafkaTopic> all, final Uuid clusterId)
+    {
+        return all.stream().filter(topic -> topic.id(clusterId).equals(id)).findFirst()
+            .map(topic -> describe(topic, clusterId))
+            .orElseGet(() -> CompletableFuture.completedFuture(new MetadataResponseTopic().setName(null).setTopicId(id)
+            .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code())));
+    }
+
+    private CompletableFuture<MetadataResponseTopic> describe(final KafkaTopic topic, final Uuid clusterId)
+    {
+        return leaders.brokersOf(topic.name() + "/", topic.partitions()).thenApply(ids -> new MetadataResponseTopic()
+            .setName(TopicNames.toKafka(topic.name()).orElseThrow()).setTopicId(topic.id(clusterId))
+            .setPartitions(IntStream.range(0, ids.size())
+            .mapToObj(index -> describe(index, topic.partitions().get(index), ids.get(index))).toList()));
+    }
+
+    /** Clients expect every replica that is in sync to be a broker, so those are the replicas with a gateway. */
+    private MetadataResponsePartition describe(final int index, final LogInfo log, final int broker)
+    {
+        final Map<Boolean, List<Integer>> byGateway =
+            log.replicas().stream().collect(Collectors.partitioningBy(brokers.all()::containsKey));
+        return new MetadataResponsePartition().setPartitionIndex(index).setLeaderId(broker).setLeaderEpoch(-1)
+            .setErrorCode((broker == Leaders.NONE ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE).code())
+            .setReplicaNodes(log.replicas()).setIsrNodes(byGateway.get(true)).setOfflineReplicas(byGateway.get(false));
+    }
+}

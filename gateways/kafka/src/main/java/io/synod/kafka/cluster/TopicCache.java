@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.cluster;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.LogInfo;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.topics.Topics;
+import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
+
+/**
+ * Looks topics up in the catalog, and remembers them for Produce and Fetch. Nothing expires by time: a topic is looked
+ * up again for each Metadata request, and after an error that suggests it has changed. Thread-safe.
+ */
+public final class TopicCache
+{
+    /** While the catalog elects a leader, clients need the partitions' new leaders more than a current listing. */
+    private static final long FALLBACK_MS = 200;
+    private static final long LOOKUP_SECONDS = 10;
+
+    private record Entry(KafkaTopic topic, Map<Integer, Partition> open)
+    {
+    }
+
+    private final NamedLogs logs;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+
+    public TopicCache(final NamedLogs logs)
+    {
+        this.logs = logs;
+    }
+
+    /**
+     * Asks the catalog for a topic, and completes its creation if that was interrupted.
+     *
+     * @return a future that fails with {@code UNKNOWN_TOPIC_OR_PARTITION} if there is no such topic, and with
+     *         {@code LEADER_NOT_AVAILABLE} if it lacks a log.
+     */
+    public CompletableFuture<KafkaTopic> lookUp(final String name)
+    {
+        return list(name).thenCompose(parts -> parts.partition(0).isEmpty() || KafkaTopic.of(parts).isPresent() ?
+            CompletableFuture.completedFuture(parts) :
+            Topics.on(logs).open(name).handle((topic, ex) -> name).thenCompose(this::list))
+            .thenApply(this::remember).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Like {@link #lookUp}, but settles for the remembered topic if the catalog is slow. */
+    CompletableFuture<KafkaTopic> refresh(final String name)
+    {
+        final Entry known = entries.get(name);
+        return known == null ? lookUp(name) :
+            lookUp(name).copy().completeOnTimeout(known.topic, FALLBACK_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Lists the complete topics that Kafka clients can name. */
+    public CompletableFuture<List<KafkaTopic>> listAll()
+    {
+        return logs.list("").thenApply(all -> TopicParts.allIn(all).stream()
+            .filter(parts -> TopicNames.toKafka(parts.names().topic()).isPresent())
+            .flatMap(parts -> KafkaTopic.of(parts).stream()).toList()).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private CompletableFuture<TopicParts> list(final String name)
+    {
+        final TopicLogs names = new TopicLogs(name);
+        return logs.list(names.prefix()).thenApply(listed -> new TopicParts(names, listed));
+    }
+
+    private KafkaTopic remember(final TopicParts parts)
+    {
+        final String name = parts.names().topic();
+        final KafkaTopic topic = KafkaTopic.of(parts).orElse(null);
+        if (topic == null)
+        {
+            entries.remove(name);
+            throw parts.isAbsent() ? Errors.UNKNOWN_TOPIC_OR_PARTITION.exception() :
+                Errors.LEADER_NOT_AVAILABLE.exception("the topic '" + name + "' is being created or deleted, or " +
+                "lacks a log: see 'synod topic list'");
+        }
+        entries.compute(name, (unused, old) ->
+            old != null && old.topic.equals(topic) ? old : new Entry(topic, new ConcurrentHashMap<>()));
+        return topic;
+    }
+
+    /** Opens a partition. The future is already complete if it has been opened before. */
+    public CompletableFuture<Partition> partition(final String topic, final int index)
+    {
+        final Entry known = entries.get(topic);
+        if (known == null || index >= known.topic.partitions().size())
+        {
+            return lookUp(topic).thenCompose(found -> open(found, index, new HashMap<>()));
+        }
+        final Partition open = known.open.get(index);
+        return open == null ? open(known.topic, index, known.open) : CompletableFuture.completedFuture(open);
+    }
+
+    private CompletableFuture<Partition> open(final KafkaTopic topic, final int index, final Map<Integer, Partition> to)
+    {
+        if (index < 0 || index >= topic.partitions().size())
+        {
+            return CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION.exception());
+        }
+        final LogInfo info = topic.partitions().get(index);
+        return openLog(info).thenApply(log ->
+        {
+            if (log.logId() != info.id())
+            {
+                forget(topic.name());
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the topic has just been created again");
+            }
+            final Partition partition = new Partition(topic.name(), info, log);
+            to.put(index, partition);
+            return partition;
+        }).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** The node keeps returning a dropped log under its name until a request to that log has failed. */
+    private CompletableFuture<OrderedLog> openLog(final LogInfo info)
+    {
+        return logs.logAsync(info.name()).thenCompose(log -> log.logId() >= info.id() ?
+            CompletableFuture.completedFuture(log) :
+            log.endSequence().handle((end, ex) -> info.name()).thenCompose(logs::logAsync));
+    }
+
+    /** Makes the next use of a topic look it up again. */
+    public void forget(final String topic)
+    {
+        entries.remove(topic);
+    }
+
+    /** Returns the error code for a failed request to a partition, and forgets its topic if it may have changed. */
+    public Errors onFailure(final Partition partition, final Throwable failure)
+    {
+        final Errors error = KafkaErrors.of(failure);
+        if (partition != null && (error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.UNKNOWN_TOPIC_OR_PARTITION))
+        {
+            final Entry known = entries.get(partition.topic());
+            if (known != null && known.open.values().remove(partition))
+            {
+                // The listing stays for now, as the fallback of refresh.
+                final Future<?> unused = lookUp(partition.topic());
+            }
+        }
+        return error;
+    }
+}

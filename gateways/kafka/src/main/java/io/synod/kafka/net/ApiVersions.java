@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.net;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.kafka.protocol.Apis;
+
+/** Tells clients which requests and versions the gateway serves. */
+final class ApiVersions
+{
+    private static final int MAX_VERSION = 4;
+
+    private ApiVersions()
+    {
+    }
+
+    static void addTo(final Apis apis)
+    {
+        apis.add(ApiKeys.API_VERSIONS, 0, MAX_VERSION, ApiVersionsRequestData.class,
+            request -> CompletableFuture.completedFuture(responseOf(apis.all())));
+    }
+
+    /** The response to a version that is too new. It is sent in version 0, and the client then asks again. */
+    static ApiVersionsResponseData unsupported(final Apis.Api apiVersions)
+    {
+        return responseOf(List.of(apiVersions)).setErrorCode(Errors.UNSUPPORTED_VERSION.code());
+    }
+
+    private static ApiVersionsResponseData responseOf(final Collection<Apis.Api> apis)
+    {
+        final ApiVersionsResponseData response = new ApiVersionsResponseData();
+        for (final Apis.Api api : apis)
+        {
+            // librdkafka compresses only if Produce is listed from version 0 (KAFKA-18659). It never sends that.
+            response.apiKeys().add(new ApiVersion().setApiKey(api.key().id).setMaxVersion(api.maxVersion())
+                .setMinVersion(api.key() == ApiKeys.PRODUCE ? 0 : api.minVersion()));
+        }
+        return response;
+    }
+}

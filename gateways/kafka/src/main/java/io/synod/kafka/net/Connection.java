@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.net;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.kafka.protocol.Session;
+
+/**
+ * Runs the requests of one client, and sends the responses in the same order. It stops reading while the client is
+ * ahead, and closes the connection if the client stalls. All methods run on the channel's event loop.
+ */
+final class Connection extends ChannelInboundHandlerAdapter
+{
+    private static final int MAX_IN_FLIGHT = 16;
+    private static final long MEMORY_RETRY_MS = 5;
+    /** A client has this long to send one request, and to read one response. */
+    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(Long.getLong("synod.kafka.stallSeconds", 20));
+    /** Kafka's default. Its clients close their idle connections a little earlier. */
+    private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
+
+    private final Channel channel;
+    private final Session session;
+    private final Apis apis;
+    private final MemoryBudget requestMemory;
+    private final MemoryBudget responseMemory;
+    private final FrameReader frames;
+    private final Deque<Exchange> inFlight = new ArrayDeque<>();
+    private final Future<?> watchdog;
+    /** When the gateway began to wait for the rest of a request, or else when it started the last one. */
+    private long readNs = System.nanoTime();
+    /** When the oldest unsent response got its turn. */
+    private long writeNs;
+    private int unsent;
+    private boolean awaitsClient;
+    private boolean awaitsMemory;
+    private boolean isAdvancing;
+    private boolean hasFailed;
+
+    Connection(
+        final Channel channel, final Session session, final Apis apis, final MemoryBudget requestMemory,
+        final MemoryBudget responseMemory)
+    {
+        this.channel = channel;
+        this.session = session;
+        this.apis = apis;
+        this.requestMemory = requestMemory;
+        this.responseMemory = responseMemory;
+        frames = new FrameReader(requestMemory);
+        watchdog = channel.eventLoop()
+            .scheduleWithFixedDelay(this::checkProgress, STALL_NS / 4, STALL_NS / 4, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void channelRead(final ChannelHandlerContext context, final Object message)
+    {
+        final ByteBuf bytes = (ByteBuf)message;
+        try
+        {
+            if (!hasFailed)
+            {
+                frames.add(bytes);
+            }
+        }
+        finally
+        {
+            bytes.release();
+        }
+        advance();
+    }
+
+    @Override
+    public void channelWritabilityChanged(final ChannelHandlerContext context)
+    {
+        advance();
+    }
+
+    /** Requests that have arrived still run, because a producer with acks=0 does not wait before it closes. */
+    @Override
+    public void channelInactive(final ChannelHandlerContext context)
+    {
+        watchdog.cancel(false);
+        session.closed().complete(null);
+        advance();
+    }
+
+    @Override
+    public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
+    {
+        fail(cause instanceof IOException ? Level.DEBUG : Level.WARNING, cause.toString());
+    }
+
+    private void advance()
+    {
+        if (isAdvancing)
+        {
+            // A write has changed the channel's state, which the loop below reads again.
+            return;
+        }
+        isAdvancing = true;
+        try
+        {
+            do
+            {
+                respond();
+            }
+            while (startNext());
+            awaitInput();
+        }
+        catch (final RuntimeException | OutOfMemoryError ex)
+        {
+            fail(ex instanceof CompletionException ? Level.DEBUG : Level.WARNING, ex.toString());
+            respond();
+        }
+        finally
+        {
+            isAdvancing = false;
+        }
+    }
+
+    private void respond()
+    {
+        boolean hasWritten = false;
+        while (!inFlight.isEmpty() && inFlight.peek().isDone())
+        {
+            final Exchange exchange = inFlight.remove();
+            requestMemory.release(exchange.requestLength());
+            final ByteBuf response = hasFailed ? null : exchange.serialize();
+            if (response != null)
+            {
+                write(response);
+                hasWritten = true;
+            }
+        }
+        if (hasWritten)
+        {
+            channel.flush();
+        }
+    }
+
+    private void write(final ByteBuf response)
+    {
+        final int length = response.readableBytes();
+        responseMemory.take(length);
+        if (unsent++ == 0)
+        {
+            writeNs = System.nanoTime();
+        }
+        channel.write(response).addListener(sent ->
+        {
+            responseMemory.release(length);
+            unsent--;
+            writeNs = System.nanoTime();
+        });
+    }
+
+    private boolean startNext()
+    {
+        final ByteBuffer frame = hasFailed ? null : frames.peek(inFlight.isEmpty());
+        if (frame == null || (channel.isActive() && !channel.isWritable()))
+        {
+            return false;
+        }
+        final Exchange exchange = new Exchange(apis, frame);
+        if (!inFlight.isEmpty() &&
+            !(exchange.mayOverlap() && inFlight.peek().mayOverlap() && inFlight.size() < MAX_IN_FLIGHT))
+        {
+            return false;
+        }
+        final CompletableFuture<?> done = exchange.start(frame, session);
+        frames.remove();
+        inFlight.add(exchange);
+        readNs = System.nanoTime();
+        if (!done.isDone())
+        {
+            final Future<?> unused = done.whenCompleteAsync((response, ex) -> advance(), channel.eventLoop());
+        }
+        return true;
+    }
+
+    private void awaitInput()
+    {
+        if (frames.awaitsClient() && !awaitsClient)
+        {
+            readNs = System.nanoTime();
+        }
+        awaitsClient = frames.awaitsClient();
+        if (awaitsClient && !channel.isActive())
+        {
+            frames.discard();
+        }
+        channel.config().setAutoRead(frames.hasRoom());
+        if (frames.lacksMemory() && !awaitsMemory && !hasFailed)
+        {
+            awaitsMemory = true;
+            final Future<?> unused = channel.eventLoop().schedule(() ->
+            {
+                awaitsMemory = false;
+                advance();
+            }, MEMORY_RETRY_MS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void checkProgress()
+    {
+        final long nowNs = System.nanoTime();
+        if (awaitsClient && nowNs - readNs > STALL_NS)
+        {
+            fail(Level.WARNING, "it has not finished its request in time");
+        }
+        else if (unsent > 0 && nowNs - writeNs > STALL_NS)
+        {
+            fail(Level.WARNING, "it has not read a response in time");
+        }
+        else if (inFlight.isEmpty() && nowNs - readNs > IDLE_NS)
+        {
+            fail(Level.DEBUG, "it is idle");
+        }
+    }
+
+    private void fail(final Level level, final String cause)
+    {
+        if (!hasFailed)
+        {
+            hasFailed = true;
+            frames.discard();
+            System.getLogger("io.synod").log(level, () -> "the Kafka gateway closes the connection from " +
+                session.remote() + ": " + cause.replaceAll("\\p{Cntrl}", "?"));
+            final Future<?> unused = channel.close();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.net;
+
+import java.nio.ByteBuffer;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.protocol.ApiKeys;
+
+import io.synod.kafka.protocol.MemoryBudget;
+
+/** Cuts a connection's bytes into requests. It reserves a request's memory before it accepts the body. */
+final class FrameReader
+{
+    static final int MAX_PRODUCE_LENGTH = 8 << 20;
+    /** Parsing multiplies the size of these requests, so their limit is lower. */
+    static final int MAX_OTHER_LENGTH = 2 << 20;
+    /** An idle connection may exceed the budget by this much, so that large requests cannot starve heartbeats. */
+    private static final int SMALL_LENGTH = 16 << 10;
+    private static final int MIN_LENGTH = 2 * Short.BYTES + Integer.BYTES;
+
+    private final ByteBuf input = Unpooled.buffer(0);
+    private final MemoryBudget memory;
+    private ByteBuffer frame;
+    private boolean lacksMemory;
+
+    FrameReader(final MemoryBudget memory)
+    {
+        this.memory = memory;
+    }
+
+    void add(final ByteBuf bytes)
+    {
+        if (frame != null && !input.isReadable())
+        {
+            fillFrom(bytes);
+        }
+        input.discardSomeReadBytes().writeBytes(bytes);
+    }
+
+    /**
+     * Returns the next request without removing it, or null if it is incomplete.
+     *
+     * @param isIdle whether the connection has no request in flight.
+     * @throws InvalidRequestException if the request announces an illegal length.
+     */
+    ByteBuffer peek(final boolean isIdle)
+    {
+        lacksMemory = false;
+        if (frame == null && !begin(isIdle))
+        {
+            return null;
+        }
+        fillFrom(input);
+        return frame.hasRemaining() ? null : frame.duplicate().flip();
+    }
+
+    private boolean begin(final boolean isIdle)
+    {
+        if (input.readableBytes() < Integer.BYTES + Short.BYTES)
+        {
+            return false;
+        }
+        final int length = input.getInt(input.readerIndex());
+        final boolean isProduce = input.getShort(input.readerIndex() + Integer.BYTES) == ApiKeys.PRODUCE.id;
+        final int limit = isProduce ? MAX_PRODUCE_LENGTH : MAX_OTHER_LENGTH;
+        if (length < MIN_LENGTH || length > limit)
+        {
+            throw new InvalidRequestException("a request has " + length + " bytes, and the limit is " + limit +
+                ". Check that the client speaks Kafka's protocol, and agrees with the gateway on TLS");
+        }
+        if (isIdle && length <= SMALL_LENGTH)
+        {
+            memory.take(length);
+        }
+        else if (!memory.tryTake(length))
+        {
+            lacksMemory = true;
+            return false;
+        }
+        input.skipBytes(Integer.BYTES);
+        frame = ByteBuffer.allocate(length);
+        return true;
+    }
+
+    private void fillFrom(final ByteBuf bytes)
+    {
+        final int length = Math.min(frame.remaining(), bytes.readableBytes());
+        bytes.readBytes(frame.array(), frame.position(), length);
+        frame.position(frame.position() + length);
+    }
+
+    /** Removes the request that {@link #peek} returned. The caller releases its memory. */
+    void remove()
+    {
+        frame = null;
+        if (!input.isReadable() && input.capacity() > SMALL_LENGTH)
+        {
+            input.clear().capacity(SMALL_LENGTH);
+        }
+    }
+
+    /** Whether the last {@link #peek} found the budget used up. */
+    boolean lacksMemory()
+    {
+        return lacksMemory;
+    }
+
+    /** Whether the client has begun a request, and the gateway waits for the rest. */
+    boolean awaitsClient()
+    {
+        return frame == null ?
+            input.isReadable() && input.readableBytes() < Integer.BYTES + Short.BYTES : frame.hasRemaining();
+    }
+
+    /** Whether more bytes should be read from the socket. */
+    boolean hasRoom()
+    {
+        return input.readableBytes() < SMALL_LENGTH;
+    }
+
+    /** Drops everything that has not been removed. */
+    void discard()
+    {
+        if (frame != null)
+        {
+            memory.release(frame.capacity());
+            frame = null;
+        }
+        input.clear();
+    }
+}

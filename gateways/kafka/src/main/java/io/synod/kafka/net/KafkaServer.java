@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.net;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+
+import io.synod.connections.ConnectionThreads;
+import io.synod.kafka.protocol.Access;
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.kafka.protocol.Session;
+
+/** Accepts the connections of Kafka clients. */
+public final class KafkaServer implements AutoCloseable
+{
+    private static final long CLOSE_SECONDS = 3;
+
+    private final ConnectionThreads threads = new ConnectionThreads(ConnectionThreads.DEFAULT_COUNT);
+    private final ChannelGroup channels = new DefaultChannelGroup(threads.loop(), true);
+    private final MemoryBudget requestMemory = new MemoryBudget();
+    private final MemoryBudget responseMemory;
+    private final Apis apis;
+    private final int maxConnections;
+    private final Channel listener;
+
+    /**
+     * Binds the address, but accepts no connection before {@link #start}.
+     *
+     * @param responseMemory is charged for responses that clients have not read yet.
+     * @throws IOException if the address cannot be bound.
+     */
+    public KafkaServer(
+        final InetSocketAddress address, final int maxConnections, final Apis apis, final MemoryBudget responseMemory)
+        throws IOException
+    {
+        this.apis = apis;
+        this.maxConnections = maxConnections;
+        this.responseMemory = responseMemory;
+        ApiVersions.addTo(apis);
+        final ChannelFuture bound = new ServerBootstrap().group(threads.loops())
+            .channel(ConnectionThreads.channelType()).option(ChannelOption.AUTO_READ, false)
+            .option(ChannelOption.SO_REUSEADDR, true).childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true).childHandler(new Acceptor()).bind(address)
+            .awaitUninterruptibly();
+        if (!bound.isSuccess())
+        {
+            threads.close();
+            throw new IOException("the Kafka gateway cannot listen at " + address.getHostString() + ":" +
+                address.getPort() + ": " + bound.cause().getMessage(), bound.cause());
+        }
+        listener = bound.channel();
+        channels.add(listener);
+    }
+
+    public int port()
+    {
+        return ((InetSocketAddress)listener.localAddress()).getPort();
+    }
+
+    /** Begins to accept connections. */
+    public void start()
+    {
+        listener.config().setAutoRead(true);
+    }
+
+    @Override
+    public void close()
+    {
+        channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        threads.close();
+    }
+
+    private final class Acceptor extends ChannelInitializer<Channel>
+    {
+        @Override
+        protected void initChannel(final Channel channel)
+        {
+            // The group also has the listener.
+            if (channels.size() > maxConnections)
+            {
+                final Future<?> unused = channel.close();
+                return;
+            }
+            channels.add(channel);
+            final Session session = new Session((InetSocketAddress)channel.remoteAddress(), Access.ALL);
+            channel.pipeline().addLast(new Connection(channel, session, apis, requestMemory, responseMemory));
+        }
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.protocol;
+
+
+/** The rights of a client. Topics have their Synod names. */
+public interface Access
+{
+    /** For clusters without credentials. */
+    Access ALL = new Access()
+    {
+        @Override
+        public boolean mayProduce(final String topic)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean mayConsume(final String topic)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean mayConsume(final String topic, final String group)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean mayDescribe(final String topic)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean mayAdminister(final String topic)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean mayUseGroup(final String group)
+        {
+            return true;
+        }
+    };
+
+    boolean mayProduce(String topic);
+
+    /** Whether the client may read the topic's records. */
+    boolean mayConsume(String topic);
+
+    /** Whether the client may read and change this group's offsets in the topic. */
+    boolean mayConsume(String topic, String group);
+
+    /** Whether the client may see the topic, its partitions and its configuration. */
+    boolean mayDescribe(String topic);
+
+    /** Whether the client may create, alter and delete the topic. */
+    boolean mayAdminister(String topic);
+
+    /** Whether the client may join, describe and delete the group. */
+    boolean mayUseGroup(String group);
+}

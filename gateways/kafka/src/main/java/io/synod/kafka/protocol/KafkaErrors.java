@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.protocol;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/** Translates exceptions into Kafka's error codes. Handlers report a code of their choice with an ApiException. */
+public final class KafkaErrors
+{
+    private KafkaErrors()
+    {
+    }
+
+    /** Returns {@link Errors#NONE} for null. Logs an exception that no client could have caused. */
+    public static Errors of(final Throwable failure)
+    {
+        if (failure == null)
+        {
+            return Errors.NONE;
+        }
+        final Throwable cause = causeOf(failure);
+        if (cause instanceof ApiException)
+        {
+            return Errors.forException(cause);
+        }
+        if (cause instanceof SynodFailure synod)
+        {
+            return of(synod.reason());
+        }
+        if (cause instanceof TimeoutException || cause instanceof RejectedExecutionException)
+        {
+            return Errors.REQUEST_TIMED_OUT;
+        }
+        System.getLogger("io.synod").log(Level.WARNING, "the Kafka gateway could not serve a request", cause);
+        return Errors.UNKNOWN_SERVER_ERROR;
+    }
+
+    private static Errors of(final Reason reason)
+    {
+        return switch (reason)
+        {
+            case NO_SUCH_LOG -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            case LOG_EXISTS -> Errors.TOPIC_ALREADY_EXISTS;
+            case TOO_LONG -> Errors.MESSAGE_TOO_LARGE;
+            case TRUNCATED -> Errors.OFFSET_OUT_OF_RANGE;
+            case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
+            case LIMIT_REACHED, REJECTED -> Errors.POLICY_VIOLATION;
+            case UNSUPPORTED -> Errors.UNSUPPORTED_VERSION;
+            case NO_LEADER, UNREACHABLE, CLOSED, FAULTED, CLUSTER_REPLACED -> Errors.NOT_LEADER_OR_FOLLOWER;
+            case UNKNOWN_OUTCOME, RESULT_LOST -> Errors.REQUEST_TIMED_OUT;
+            default -> reason.isTransient() ? Errors.REQUEST_TIMED_OUT : Errors.UNKNOWN_SERVER_ERROR;
+        };
+    }
+
+    /** The text for a response's error message; null for null. */
+    public static String messageOf(final Throwable failure)
+    {
+        return failure == null ? null : causeOf(failure).getMessage();
+    }
+
+    /** The reason of one of Synod's exceptions; null for any other. */
+    public static Reason reasonOf(final Throwable failure)
+    {
+        return causeOf(failure) instanceof SynodFailure synod ? synod.reason() : null;
+    }
+
+    private static Throwable causeOf(final Throwable failure)
+    {
+        Throwable cause = failure;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException) &&
+            cause.getCause() != null)
+        {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+}

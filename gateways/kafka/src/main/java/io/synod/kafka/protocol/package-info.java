@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What request handlers share: the table of served requests, a client's session and rights, and error codes.
+ *
+ * <p>May import: {@code io.synod}, {@code io.synod.failure} and Kafka's classes.
+ */
+@Internal
+package io.synod.kafka.protocol;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.util.List;
+
+/**
+ * A validated batch of a Produce request, as commands.
+ *
+ * @param producerId    negative unless the producer is idempotent.
+ * @param firstSequence Kafka's sequence number of the first record.
+ * @param entries       the commands, in groups that each fit one entry of the log. Usually there is one group.
+ * @param heapBytes     an estimate of the memory that the commands take.
+ */
+record Batch(long producerId, short epoch, int firstSequence, List<List<byte[]>> entries, long heapBytes)
+{
+    boolean isIdempotent()
+    {
+        return producerId >= 0;
+    }
+}

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+
+import org.agrona.CloseHelper;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.LogProducer;
+import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
+import io.synod.failure.Reason;
+import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.KafkaErrors;
+
+/**
+ * Appends batches to one partition through one {@link LogProducer}, in the order of the calls. It serves either one
+ * epoch of an idempotent producer, or all other producers together. Those share a name in all gateways, so a gateway
+ * that takes a partition over fences the previous one, whose late appends would otherwise follow newer records.
+ * <p>
+ * After any failure of the log producer, the writer ends, and the caller needs a new one. Thread-safe.
+ */
+final class BatchWriter
+{
+    /** The result for a batch that is stored, but at no single known offset. */
+    static final long UNKNOWN_OFFSET = -1;
+
+    private static final String NAME = "kafka";
+    /** Far below the log producer's own limit, so that it never rejects an append. */
+    private static final int MAX_APPENDS_IN_FLIGHT = 64;
+
+    private record Write(Batch batch, CompletableFuture<Long> offset)
+    {
+    }
+
+    private final short epoch;
+    private final long leaderBallot;
+    private final Queue<Write> waiting = new ArrayDeque<>();
+    private final Set<CompletableFuture<Long>> unfinished = new HashSet<>();
+    private LogProducer producer;
+    private long nextNumber;
+    private int appendsInFlight;
+    private long progressNs = System.nanoTime();
+    private Throwable end;
+
+    /** {@code leaderBallot} is the partition's current one. */
+    BatchWriter(final short epoch, final long leaderBallot)
+    {
+        this.epoch = epoch;
+        this.leaderBallot = leaderBallot;
+    }
+
+    /**
+     * Opens the log producer for this batch and those like it.
+     *
+     * @param isServedHere is checked again once the name is taken, in case this process has been paused.
+     */
+    void open(final OrderedLog log, final Batch first, final Duration expiry, final BooleanSupplier isServedHere)
+    {
+        final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry);
+        final Future<?> unused = Futures.attempt(() -> first.isIdempotent() ?
+            log.openProducer(NAME + "/" + first.producerId(), options.withEpoch(first.epoch() + 1L)) :
+            log.openProducer(NAME, options)).whenComplete((opened, ex) ->
+            {
+                if (ex != null)
+                {
+                    end(KafkaErrors.reasonOf(ex) == Reason.PRODUCER_FENCED && first.isIdempotent() ?
+                        Errors.INVALID_PRODUCER_EPOCH.exception() : retriable(ex));
+                }
+                else if (!isServedHere.getAsBoolean() || !onOpen(opened))
+                {
+                    opened.close();
+                    end(Errors.NOT_LEADER_OR_FOLLOWER.exception());
+                }
+            });
+    }
+
+    private synchronized boolean onOpen(final LogProducer opened)
+    {
+        if (end != null)
+        {
+            return false;
+        }
+        producer = opened;
+        nextNumber = opened.lastNumber() + 1;
+        sendWaiting();
+        return true;
+    }
+
+    short epoch()
+    {
+        return epoch;
+    }
+
+    /** Whether the writer can take batches. An idle one from an earlier leader has probably been fenced since. */
+    synchronized boolean isUsable(final long currentBallot)
+    {
+        return end == null && (currentBallot == leaderBallot || !unfinished.isEmpty());
+    }
+
+    /** Whether the writer has ended, or has neither been given work nor finished any for this long. */
+    synchronized boolean isStale(final long limitNs)
+    {
+        return end != null || System.nanoTime() - progressNs > limitNs;
+    }
+
+    /** Returns the offset of the batch's first record, or {@link #UNKNOWN_OFFSET}. */
+    synchronized CompletableFuture<Long> write(final Batch batch)
+    {
+        if (end != null)
+        {
+            return CompletableFuture.failedFuture(end);
+        }
+        if (unfinished.isEmpty())
+        {
+            progressNs = System.nanoTime();
+        }
+        final Write write = new Write(batch, new CompletableFuture<>());
+        unfinished.add(write.offset);
+        waiting.add(write);
+        sendWaiting();
+        return write.offset;
+    }
+
+    private void sendWaiting()
+    {
+        while (producer != null && end == null && appendsInFlight < MAX_APPENDS_IN_FLIGHT && !waiting.isEmpty())
+        {
+            final Write write = waiting.remove();
+            final long number = write.batch.isIdempotent() ?
+                numberOf(write.batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) : nextNumber;
+            if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
+            {
+                // A new name never starts in the middle: the earlier batches would then count as duplicates.
+                unfinished.remove(write.offset);
+                write.offset.completeExceptionally(
+                    (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
+            }
+            else
+            {
+                send(write, number);
+            }
+        }
+    }
+
+    /**
+     * The log producer's number for Kafka's sequence number, which starts at 0 in each epoch and wraps around at 2^31.
+     * Of the possible numbers, it is the one closest to the next.
+     */
+    static long numberOf(final int sequence, final long nextNumber, final long lastNumberBeforeEpoch)
+    {
+        final int expected = (int)(nextNumber - 1 - lastNumberBeforeEpoch);
+        return nextNumber + (((sequence - expected) << 1) >> 1);
+    }
+
+    private void send(final Write write, final long firstNumber)
+    {
+        final List<CompletableFuture<Long>> appends = new ArrayList<>();
+        long number = firstNumber;
+        for (final List<byte[]> entry : write.batch.entries())
+        {
+            final long entryNumber = number;
+            appends.add(Futures.attempt(() -> producer.appendAllAsync(entryNumber, entry)));
+            number += entry.size();
+        }
+        nextNumber = Math.max(nextNumber, number);
+        appendsInFlight += appends.size();
+        final Future<?> unused = Futures.all(appends).whenComplete((sequences, ex) ->
+        {
+            if (ex == null)
+            {
+                onStored(write);
+                write.offset.complete(offsetOf(write.batch, sequences));
+            }
+            else
+            {
+                end(retriable(ex));
+            }
+        });
+    }
+
+    private synchronized void onStored(final Write write)
+    {
+        appendsInFlight -= write.batch.entries().size();
+        unfinished.remove(write.offset);
+        progressNs = System.nanoTime();
+        sendWaiting();
+    }
+
+    /** Another producer's records may lie between the entries of a large batch. */
+    private static long offsetOf(final Batch batch, final List<Long> sequences)
+    {
+        long expected = sequences.get(0);
+        for (int index = 0; index < sequences.size(); index++)
+        {
+            if (sequences.get(index) != expected || expected == LogProducer.UNKNOWN_SEQUENCE)
+            {
+                return UNKNOWN_OFFSET;
+            }
+            expected += batch.entries().get(index).size();
+        }
+        return sequences.get(0) - 1;
+    }
+
+    /** The producer's retry opens the name again, and only that shows whether its epoch or its numbers are stale. */
+    private static Throwable retriable(final Throwable failure)
+    {
+        final Reason reason = KafkaErrors.reasonOf(failure);
+        if (reason == Reason.OUT_OF_ORDER)
+        {
+            return Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.exception(KafkaErrors.messageOf(failure));
+        }
+        return reason == Reason.PRODUCER_FENCED || reason == Reason.PRODUCER_EXPIRED ?
+            Errors.NOT_LEADER_OR_FOLLOWER.exception(KafkaErrors.messageOf(failure)) : failure;
+    }
+
+    /** Fails the unfinished batches, which may or may not be in the log. */
+    void end(final Throwable cause)
+    {
+        final List<CompletableFuture<Long>> failed;
+        final LogProducer open;
+        synchronized (this)
+        {
+            if (end != null)
+            {
+                return;
+            }
+            end = cause;
+            failed = List.copyOf(unfinished);
+            open = producer;
+            unfinished.clear();
+            waiting.clear();
+        }
+        CloseHelper.quietClose(open);
+        failed.forEach(offset -> offset.completeExceptionally(cause));
+    }
+}

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+
+import org.agrona.DirectBuffer;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+import io.synod.CommandHandler;
+import io.synod.Subscription;
+import io.synod.kafka.cluster.Partition;
+import io.synod.kafka.protocol.Futures;
+
+/** A subscription to one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
+final class Cursor implements CommandHandler, AutoCloseable
+{
+    private static final int POLL_LIMIT = 1024;
+
+    /** Leaves a command in the subscription, which delivers it again at the next poll. */
+    private static final class Full extends RuntimeException
+    {
+        static final Full INSTANCE = new Full();
+
+        private Full()
+        {
+            super(null, null, false, false);
+        }
+    }
+
+    private final Partition partition;
+    private final Subscription subscription;
+    private CompletableFuture<Long> endSequence;
+    private Predicate<SimpleRecord> sink;
+    private long currentOffset;
+    private long usedNs;
+
+    Cursor(final Partition partition, final long offset)
+    {
+        this.partition = partition;
+        subscription = partition.log().subscribe(offset + 1, this);
+    }
+
+    Partition partition()
+    {
+        return partition;
+    }
+
+    Subscription subscription()
+    {
+        return subscription;
+    }
+
+    /** The offset at which the next read starts. */
+    long nextOffset()
+    {
+        return subscription.nextSequence() - 1;
+    }
+
+    /** The offset of the record that the sink is being given. */
+    long currentOffset()
+    {
+        return currentOffset;
+    }
+
+    /** The latest request for the end of the partition; null if there has been none. */
+    CompletableFuture<Long> endSequence()
+    {
+        return endSequence;
+    }
+
+    /** Asks the leader for the end of the partition, and runs an action when it has responded. */
+    void askForEnd(final Runnable onResponse)
+    {
+        endSequence = Futures.attempt(partition.log()::endSequence);
+        final Future<?> unused = endSequence.whenComplete((end, ex) -> onResponse.run());
+    }
+
+    /**
+     * Passes on the records that have arrived, until the sink declines one.
+     *
+     * @return false if the sink has declined a record.
+     */
+    boolean read(final Predicate<SimpleRecord> to)
+    {
+        sink = to;
+        try
+        {
+            int count = POLL_LIMIT;
+            while (count == POLL_LIMIT)
+            {
+                count = subscription.poll(POLL_LIMIT);
+            }
+            if (count == 0 && subscription.isClosed())
+            {
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the member is stopping");
+            }
+            return true;
+        }
+        catch (final Full ex)
+        {
+            return false;
+        }
+        finally
+        {
+            sink = null;
+        }
+    }
+
+    @Override
+    public void onCommand(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        currentOffset = sequence - 1;
+        if (!sink.test(RecordMapping.toRecord(sequence, timeNs, buffer, offset, length)))
+        {
+            throw Full.INSTANCE;
+        }
+    }
+
+    long usedNs()
+    {
+        return usedNs;
+    }
+
+    void usedNs(final long nowNs)
+    {
+        usedNs = nowNs;
+    }
+
+    @Override
+    public void close()
+    {
+        if (endSequence != null)
+        {
+            endSequence.cancel(false);
+        }
+        subscription.close();
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.OrderedLog;
+import io.synod.kafka.cluster.Partition;
+
+/** Keeps cursors between fetches, so that the next fetch finds its records already on their way. Not thread-safe. */
+final class Cursors implements AutoCloseable
+{
+    /** Longer than a consumer usually takes to process one response. */
+    static final long IDLE_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final int MAX_OPEN = 8192;
+
+    private record Position(OrderedLog log, long offset)
+    {
+    }
+
+    private final Map<Position, Deque<Cursor>> byPosition = new HashMap<>();
+    /** The least recently used first. */
+    private final Map<Cursor, Position> idle = new LinkedHashMap<>();
+    private int openCount;
+
+    /** Returns a cursor at the offset, which the caller must give back or discard. */
+    Cursor take(final Partition partition, final long offset)
+    {
+        final Deque<Cursor> found = byPosition.get(new Position(partition.log(), offset));
+        if (found != null)
+        {
+            return remove(found.peek());
+        }
+        if (openCount >= MAX_OPEN)
+        {
+            if (idle.isEmpty())
+            {
+                throw Errors.KAFKA_STORAGE_ERROR.exception("consumers are fetching " + MAX_OPEN + " partitions");
+            }
+            discard(remove(oldest()));
+        }
+        final Cursor cursor = new Cursor(partition, offset);
+        openCount++;
+        return cursor;
+    }
+
+    void giveBack(final Cursor cursor, final long nowNs)
+    {
+        final Position position = new Position(cursor.partition().log(), cursor.nextOffset());
+        cursor.usedNs(nowNs);
+        idle.put(cursor, position);
+        byPosition.computeIfAbsent(position, unused -> new ArrayDeque<>(1)).push(cursor);
+    }
+
+    void discard(final Cursor cursor)
+    {
+        openCount--;
+        cursor.close();
+    }
+
+    /** Closes the cursors that no fetch has used for {@link #IDLE_NS}. */
+    void expire(final long nowNs)
+    {
+        while (!idle.isEmpty() && nowNs - oldest().usedNs() >= IDLE_NS)
+        {
+            discard(remove(oldest()));
+        }
+    }
+
+    private Cursor oldest()
+    {
+        return idle.keySet().iterator().next();
+    }
+
+    private Cursor remove(final Cursor cursor)
+    {
+        final Position position = idle.remove(cursor);
+        final Deque<Cursor> same = byPosition.get(position);
+        same.remove(cursor);
+        if (same.isEmpty())
+        {
+            byPosition.remove(position);
+        }
+        return cursor;
+    }
+
+    @Override
+    public void close()
+    {
+        while (!idle.isEmpty())
+        {
+            discard(remove(oldest()));
+        }
+    }
+}

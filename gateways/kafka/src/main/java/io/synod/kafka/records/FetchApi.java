@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.Subscription;
+import io.synod.client.aeron.RemoteSubscription;
+import io.synod.kafka.cluster.Leaders;
+import io.synod.kafka.cluster.Partition;
+import io.synod.kafka.cluster.TopicCache;
+import io.synod.kafka.cluster.TopicNames;
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.kafka.protocol.Request;
+
+/**
+ * Serves Fetch on one thread, which sleeps until a subscription of a waiting request has records. It opens no fetch
+ * sessions, so clients name all their partitions in each request.
+ */
+public final class FetchApi implements AutoCloseable
+{
+    private static final int MIN_VERSION = 4;
+    /** Later versions name topics by id. */
+    private static final int MAX_VERSION = 12;
+    private static final long CLOSE_MS = 3000;
+    private static final long MEMORY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final Thread thread = new Thread(this::run, "synod-kafka-fetch");
+    private final Queue<Fetch> arrived = new ConcurrentLinkedQueue<>();
+    private final List<Fetch> waiting = new ArrayList<>();
+    private final List<Subscription> awaited = new ArrayList<>();
+    private final Fetch.Context context;
+    private String lastCorruption;
+    private volatile boolean isClosed;
+
+    /** {@code memory} is the budget for responses. */
+    public FetchApi(final TopicCache topics, final Leaders leaders, final MemoryBudget memory)
+    {
+        context = new Fetch.Context(
+            leaders, topics, new Cursors(), memory, () -> LockSupport.unpark(thread), this::onCorrupt);
+        thread.setDaemon(true);
+    }
+
+    /** Also starts the thread. */
+    public void addTo(final Apis apis)
+    {
+        apis.add(ApiKeys.FETCH, MIN_VERSION, MAX_VERSION, FetchRequestData.class, this::fetch);
+        thread.start();
+    }
+
+    private CompletableFuture<FetchResponseData> fetch(final Request<FetchRequestData> request)
+    {
+        if (request.data().sessionEpoch() > 0)
+        {
+            return CompletableFuture.completedFuture(
+                new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
+        }
+        final List<PartitionFetch> parts = new ArrayList<>();
+        request.data().topics().forEach(topic -> topic.partitions().forEach(partition -> parts.add(new PartitionFetch(
+            topic.topic(), partition, Futures.attempt(() -> find(request, topic.topic(), partition.partition()))))));
+        final Fetch fetch = new Fetch(request, parts);
+        return CompletableFuture.allOf(parts.stream().map(PartitionFetch::found).toArray(CompletableFuture[]::new))
+            .exceptionally(ex -> null).thenCompose(found ->
+            {
+                arrived.add(fetch);
+                context.wake().run();
+                return fetch.response();
+            });
+    }
+
+    private CompletableFuture<Partition> find(final Request<?> request, final String kafkaName, final int index)
+    {
+        final String name = TopicNames.toSynod(kafkaName);
+        if (!request.session().access().mayConsume(name))
+        {
+            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
+        }
+        return context.topics().partition(name, index);
+    }
+
+    private void run()
+    {
+        while (!isClosed)
+        {
+            try
+            {
+                step();
+            }
+            catch (final RuntimeException | OutOfMemoryError ex)
+            {
+                abortAll(ex);
+            }
+        }
+        abortAll(Errors.NOT_LEADER_OR_FOLLOWER.exception());
+        context.cursors().close();
+    }
+
+    private void step()
+    {
+        for (Fetch fetch = arrived.poll(); fetch != null; fetch = arrived.poll())
+        {
+            waiting.add(fetch);
+            fetch.begin(context);
+        }
+        final long nowNs = System.nanoTime();
+        waiting.removeIf(fetch -> fetch.poll(context, nowNs));
+        context.cursors().expire(nowNs);
+        long waitNs = Cursors.IDLE_NS;
+        awaited.clear();
+        for (final Fetch fetch : waiting)
+        {
+            waitNs = Math.min(waitNs, fetch.await(awaited, nowNs));
+        }
+        // Opening a subscription may have used up a wake-up.
+        if (!arrived.isEmpty() || isClosed)
+        {
+            return;
+        }
+        if (awaited.isEmpty() || context.memory().load() >= 2)
+        {
+            LockSupport.parkNanos(awaited.isEmpty() ? waitNs : MEMORY_RETRY_NS);
+        }
+        else
+        {
+            RemoteSubscription.awaitAny(awaited, waitNs);
+        }
+    }
+
+    private void abortAll(final Throwable cause)
+    {
+        waiting.forEach(fetch -> fetch.abort(context, cause));
+        waiting.clear();
+    }
+
+    /** The error code has no text, and a consumer repeats its fetch, so the cause is logged once. */
+    private void onCorrupt(final String description)
+    {
+        if (!description.equals(lastCorruption))
+        {
+            lastCorruption = description;
+            System.getLogger("io.synod").log(Level.WARNING,
+                "a Kafka consumer has stopped in " + description + ". Move its offset past that command");
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        context.wake().run();
+        try
+        {
+            thread.join(CLOSE_MS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.DefaultRecord;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+
+import io.synod.Subscription;
+import io.synod.kafka.cluster.Partition;
+import io.synod.logs.LocalReplica;
+
+/** The part of a {@link Fetch} for one partition: collects its records in a batch, or an error. */
+final class PartitionFetch
+{
+    private static final int INITIAL_CAPACITY = 512;
+
+    private final String topic;
+    private final FetchPartition request;
+    private final CompletableFuture<Partition> found;
+    private Partition partition;
+    private Cursor cursor;
+    private MemoryRecordsBuilder batch;
+    private int bytes;
+    private boolean isFull;
+    private Errors error = Errors.NONE;
+
+    /** {@code topic} is Kafka's name. */
+    PartitionFetch(final String topic, final FetchPartition request, final CompletableFuture<Partition> found)
+    {
+        this.topic = topic;
+        this.request = request;
+        this.found = found;
+    }
+
+    String topic()
+    {
+        return topic;
+    }
+
+    CompletableFuture<Partition> found()
+    {
+        return found;
+    }
+
+    /** Takes a cursor. {@code wake} is run when the leader reports the end of the partition. */
+    void begin(final Fetch.Context context)
+    {
+        try
+        {
+            partition = found.join();
+            if (!context.leaders().isServedHere(partition.info()))
+            {
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
+            }
+            if (request.fetchOffset() < 0 || request.fetchOffset() == Long.MAX_VALUE)
+            {
+                throw Errors.OFFSET_OUT_OF_RANGE.exception();
+            }
+            cursor = context.cursors().take(partition, request.fetchOffset());
+            // After that, the local replica shows the end without waking the log.
+            if (cursor.endSequence() == null || (knowsEnd() && localReplica(context).isEmpty()))
+            {
+                cursor.askForEnd(context.wake());
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            fail(context, ex);
+        }
+    }
+
+    /**
+     * Adds the records that have arrived.
+     *
+     * @param room    how many bytes the response can still take.
+     * @param isFirst whether the response is empty, so that one record is accepted whatever its size.
+     * @return the number of bytes added.
+     */
+    int read(final Fetch.Context context, final int room, final boolean isFirst)
+    {
+        final int before = bytes;
+        final int limit = (int)Math.min(request.partitionMaxBytes(), (long)before + room);
+        try
+        {
+            if (isWaiting())
+            {
+                isFull = !cursor.read(record -> add(record, isFirst && bytes == 0 ? Integer.MAX_VALUE : limit));
+            }
+            if (cursor != null && knowsEnd() && highWatermark(context) < request.fetchOffset())
+            {
+                throw Errors.OFFSET_OUT_OF_RANGE.exception();
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            fail(context, ex);
+        }
+        return bytes - before;
+    }
+
+    private boolean add(final SimpleRecord record, final int limit)
+    {
+        final int length = (bytes == 0 ? DefaultRecordBatch.RECORD_BATCH_OVERHEAD : 0) +
+            DefaultRecord.sizeInBytes(0, 0, record.key(), record.value(), record.headers());
+        if ((long)bytes + length > limit)
+        {
+            return false;
+        }
+        if (batch == null)
+        {
+            batch = MemoryRecords.builder(ByteBuffer.allocate(Math.max(INITIAL_CAPACITY, length)), Compression.NONE,
+                TimestampType.CREATE_TIME, cursor.currentOffset());
+        }
+        final ByteBuffer buffer = batch.buffer();
+        if (buffer.remaining() < length + DefaultRecord.MAX_RECORD_OVERHEAD)
+        {
+            // The builder's own growth is too slow for responses of a megabyte.
+            batch.bufferStream().ensureRemaining(Math.max(buffer.position(), 2 * length));
+        }
+        batch.appendWithOffset(cursor.currentOffset(), record);
+        bytes = batch.estimatedSizeInBytes();
+        return true;
+    }
+
+    /** Records that were read before a failure are still sent. The next fetch then meets the failure first. */
+    private void fail(final Fetch.Context context, final RuntimeException failure)
+    {
+        final Errors code = context.topics().onFailure(partition, failure);
+        if (batch == null)
+        {
+            // Consumers treat the other transient codes as fatal in a fetch.
+            error = code == Errors.REQUEST_TIMED_OUT || code == Errors.LEADER_NOT_AVAILABLE ?
+                Errors.NOT_LEADER_OR_FOLLOWER : code;
+            if (code == Errors.CORRUPT_MESSAGE)
+            {
+                context.onCorrupt().accept(partition.info().name() + ": " + failure.getMessage());
+            }
+            discard(context);
+        }
+        isFull = true;
+    }
+
+    /** Whether more records are wanted. */
+    boolean isWaiting()
+    {
+        return cursor != null && !isFull;
+    }
+
+    Subscription subscription()
+    {
+        return cursor.subscription();
+    }
+
+    boolean hasFailed()
+    {
+        return error != Errors.NONE;
+    }
+
+    boolean isFull()
+    {
+        return isFull;
+    }
+
+    /** A response needs the end, because consumers that stop at the high watermark would otherwise miss records. */
+    boolean knowsEnd()
+    {
+        return cursor == null || cursor.endSequence().isDone();
+    }
+
+    /** Whether the partition has records that the cursor has not received yet. */
+    boolean isBehind(final Fetch.Context context)
+    {
+        return isWaiting() && hasEnd() && highWatermark(context) > cursor.nextOffset();
+    }
+
+    private boolean hasEnd()
+    {
+        return cursor != null && cursor.endSequence().isDone() && !cursor.endSequence().isCompletedExceptionally();
+    }
+
+    private Optional<LocalReplica> localReplica(final Fetch.Context context)
+    {
+        return context.leaders().localReplica(partition.info());
+    }
+
+    private long highWatermark(final Fetch.Context context)
+    {
+        final long delivered = cursor.nextOffset() > request.fetchOffset() ? cursor.nextOffset() : 0;
+        return Math.max(Math.max(delivered, cursor.endSequence().join() - 1),
+            localReplica(context).map(LocalReplica::decidedSequence).orElse(0L));
+    }
+
+    /** Gives the cursor back, and returns this partition's part of the response. */
+    PartitionData finish(final Fetch.Context context, final long nowNs)
+    {
+        final PartitionData data = new PartitionData().setPartitionIndex(request.partition()).setHighWatermark(-1)
+            .setRecords(MemoryRecords.EMPTY);
+        if (!hasEnd())
+        {
+            discard(context);
+            return data.setErrorCode((hasFailed() ? error : Errors.NOT_LEADER_OR_FOLLOWER).code());
+        }
+        final long end = highWatermark(context);
+        data.setHighWatermark(end).setLastStableOffset(end).setRecords(records())
+            .setLogStartOffset(localReplica(context).map(LocalReplica::firstSequence).orElse(1L) - 1);
+        context.cursors().giveBack(cursor, nowNs);
+        cursor = null;
+        return data;
+    }
+
+    /** The batch also covers the commands that an atomic appender's target hides, as after Kafka's compaction. */
+    private MemoryRecords records()
+    {
+        final long lastOffset = cursor.nextOffset() - 1;
+        if (batch != null)
+        {
+            batch.overrideLastOffset(lastOffset);
+            return batch.build();
+        }
+        if (lastOffset < request.fetchOffset())
+        {
+            return MemoryRecords.EMPTY;
+        }
+        final ByteBuffer empty = ByteBuffer.allocate(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+        DefaultRecordBatch.writeEmptyHeader(empty, RecordBatch.MAGIC_VALUE_V2, RecordBatch.NO_PRODUCER_ID,
+            RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE, request.fetchOffset(), lastOffset,
+            RecordBatch.NO_PARTITION_LEADER_EPOCH, TimestampType.CREATE_TIME, RecordBatch.NO_TIMESTAMP, false, false);
+        return MemoryRecords.readableRecords(empty.flip());
+    }
+
+    void discard(final Fetch.Context context)
+    {
+        if (cursor != null)
+        {
+            context.cursors().discard(cursor);
+            cursor = null;
+        }
+    }
+}

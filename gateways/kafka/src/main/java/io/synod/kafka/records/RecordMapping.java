@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.DirectBuffer;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
+
+import io.synod.topics.format.RecordFormat;
+
+/** Converts single records between Kafka's format and that of Synod's topics. */
+final class RecordMapping
+{
+    private RecordMapping()
+    {
+    }
+
+    static byte[] toCommand(final Record record)
+    {
+        final List<RecordFormat.Field> headers = new ArrayList<>(record.headers().length);
+        for (final Header header : record.headers())
+        {
+            headers.add(new RecordFormat.Field(header.key(), header.value()));
+        }
+        final OptionalLong timestampMs =
+            record.timestamp() < 0 ? OptionalLong.empty() : OptionalLong.of(record.timestamp());
+        return new RecordFormat(
+            Utils.toNullableArray(record.key()), headers, timestampMs, Utils.toNullableArray(record.value())).encode();
+    }
+
+    /** Throws an exception with the code {@code CORRUPT_MESSAGE} if the command is not a record. */
+    static SimpleRecord toRecord(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final RecordFormat parts;
+        try
+        {
+            parts = RecordFormat.decode(buffer, offset, length);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw Errors.CORRUPT_MESSAGE.exception("offset " + (sequence - 1) + " cannot be read: " + ex.getMessage());
+        }
+        final Header[] headers = new Header[parts.headers().size()];
+        Arrays.setAll(headers,
+            index -> new RecordHeader(parts.headers().get(index).name(), parts.headers().get(index).value()));
+        // Kafka has no timestamps before 1970.
+        final long timestampMs =
+            Math.max(RecordBatch.NO_TIMESTAMP, parts.timestampMs().orElse(TimeUnit.NANOSECONDS.toMillis(timeNs)));
+        return new SimpleRecord(timestampMs, parts.key(), parts.value(), headers);
+    }
+}

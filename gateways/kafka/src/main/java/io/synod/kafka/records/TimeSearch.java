@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import io.netty.util.concurrent.DefaultThreadFactory;
+import org.agrona.DirectBuffer;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.CommandHandler;
+import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
+
+/**
+ * Finds the first record whose timestamp is at least a given one. The log is indexed by the time of storage, not by
+ * the producers' timestamps. But none of those is more than an hour ahead, so the search starts an hour earlier, and
+ * reads on from there.
+ */
+final class TimeSearch implements AutoCloseable
+{
+    /** No record matches. */
+    static final Found NOTHING = new Found(-1, -1);
+
+    /** Below the 30 seconds after which clients give up on a request. Their retry continues the search. */
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final int POLL_LIMIT = 256;
+    private static final int THREADS = 2;
+    private static final int MAX_QUEUED = 4096;
+    private static final int MAX_BOUNDS = 4096;
+
+    record Found(long offset, long timestampMs)
+    {
+    }
+
+    /** No record before this sequence has this timestamp or a later one. */
+    private record Bound(long timestampMs, long sequence)
+    {
+    }
+
+    /** What the last search of each log has learned. */
+    private final Map<OrderedLog, Bound> bounds = new ConcurrentHashMap<>();
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.MINUTES,
+        new LinkedBlockingQueue<>(MAX_QUEUED), new DefaultThreadFactory("synod-kafka-search", true));
+
+    TimeSearch()
+    {
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Searches the records before {@code endSequence}. */
+    CompletableFuture<Found> find(final OrderedLog log, final long timestampMs, final long endSequence)
+    {
+        final Scan scan = new Scan(timestampMs, endSequence);
+        return CompletableFuture.supplyAsync(() -> search(log, scan), threads);
+    }
+
+    private Found search(final OrderedLog log, final Scan scan)
+    {
+        scan.checkTime();
+        try (Subscription subscription = subscribe(log, scan))
+        {
+            try
+            {
+                while (scan.found == NOTHING && subscription.nextSequence() < scan.endSequence)
+                {
+                    scan.checkTime();
+                    subscription.poll(POLL_LIMIT, POLL_TIMEOUT);
+                }
+                return scan.found;
+            }
+            finally
+            {
+                remember(log, new Bound(scan.timestampMs, scan.found == NOTHING ?
+                    Math.min(scan.endSequence, subscription.nextSequence()) : scan.found.offset + 1));
+            }
+        }
+        catch (final LogTruncatedException ex)
+        {
+            remember(log, new Bound(scan.timestampMs, ex.firstSequence()));
+            return scan.found == NOTHING ? search(log, scan) : scan.found;
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
+        }
+    }
+
+    private Subscription subscribe(final OrderedLog log, final Scan scan)
+    {
+        // A start in the future would wait for commands, so the search never begins later than an hour ago.
+        final long fromMs = Math.min(scan.timestampMs, System.currentTimeMillis()) - BatchParser.MAX_TIMESTAMP_LEAD_MS;
+        final Subscription byTime = log.subscribe(Start.time(Instant.ofEpochMilli(Math.max(0, fromMs))), scan);
+        final Bound bound = bounds.get(log);
+        if (bound == null || bound.timestampMs > scan.timestampMs || bound.sequence <= byTime.nextSequence())
+        {
+            return byTime;
+        }
+        byTime.close();
+        return log.subscribe(bound.sequence, scan);
+    }
+
+    private void remember(final OrderedLog log, final Bound bound)
+    {
+        if (bounds.size() >= MAX_BOUNDS)
+        {
+            bounds.clear();
+        }
+        bounds.put(log, bound);
+    }
+
+    @Override
+    public void close()
+    {
+        threads.shutdownNow();
+    }
+
+    private static final class Scan implements CommandHandler
+    {
+        final long startNs = System.nanoTime();
+        final long timestampMs;
+        final long endSequence;
+        Found found = NOTHING;
+
+        Scan(final long timestampMs, final long endSequence)
+        {
+            this.timestampMs = timestampMs;
+            this.endSequence = endSequence;
+        }
+
+        void checkTime()
+        {
+            if (System.nanoTime() - startNs > TIMEOUT_NS)
+            {
+                throw Errors.REQUEST_TIMED_OUT.exception();
+            }
+        }
+
+        @Override
+        public void onCommand(
+            final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+            final int length)
+        {
+            if (found == NOTHING)
+            {
+                final long recordMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
+                found = recordMs >= timestampMs ? new Found(sequence - 1, recordMs) : NOTHING;
+            }
+        }
+    }
+}

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Writes and reads records: Produce, InitProducerId, Fetch and ListOffsets. Each record is one command, and its offset
+ * is the command's sequence minus 1.
+ *
+ * <p>May import: {@code io.synod.kafka.cluster}, {@code io.synod.kafka.protocol}, {@code io.synod},
+ * {@code io.synod.topics}, Kafka's classes and the compression libraries.
+ */
+@Internal
+package io.synod.kafka.records;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs;
+
+import io.synod.annotation.Internal;
+import io.synod.member.MemberMetrics;
+import io.synod.member.Metric;
+import io.synod.protocol.Ballot;
+
+/**
+ * What a member's replica of a named log knew at one moment. It may be behind the leader.
+ *
+ * @param leaderBallot    the ballot of the log's leader; 0 if none is known.
+ * @param firstSequence   the oldest retained command; at least 1.
+ * @param decidedSequence the last decided command; 0 if there is none.
+ */
+@Internal
+public record LocalReplica(long leaderBallot, long firstSequence, long decidedSequence)
+{
+    /** Reads the replica's published metrics, which neither blocks nor wakes it. */
+    public static LocalReplica of(final MemberMetrics metrics)
+    {
+        return new LocalReplica(metrics.get(Metric.LEADER_BALLOT), Math.max(1, metrics.get(Metric.FIRST_SEQUENCE)),
+            metrics.get(Metric.DECIDED_SEQUENCE));
+    }
+
+    /** Returns -1 if no leader is known. */
+    public int leaderMemberId()
+    {
+        return leaderBallot == Ballot.NONE ? -1 : Ballot.memberId(leaderBallot);
+    }
+}
