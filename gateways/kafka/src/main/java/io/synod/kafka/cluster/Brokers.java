@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,7 +42,7 @@ public final class Brokers implements AutoCloseable
     private final Thread thread = new Thread(this::run, "synod-kafka-brokers");
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private volatile GatewayStore store;
-    private volatile SortedMap<Integer, Broker> brokers;
+    private volatile NavigableMap<Integer, Broker> brokers;
 
     public Brokers(final NamedLogs logs, final Broker self)
     {
@@ -63,9 +63,9 @@ public final class Brokers implements AutoCloseable
     }
 
     /** The running gateways by id, always with this one. One that has crashed stays until its lease expires. */
-    public SortedMap<Integer, Broker> all()
+    public NavigableMap<Integer, Broker> all()
     {
-        return Collections.unmodifiableSortedMap(brokers);
+        return Collections.unmodifiableNavigableMap(brokers);
     }
 
     /** Completes when this gateway is registered for the first time. */
@@ -160,7 +160,7 @@ public final class Brokers implements AutoCloseable
 
     private void publish(final Map<String, String> addresses)
     {
-        final SortedMap<Integer, Broker> all = new TreeMap<>();
+        final NavigableMap<Integer, Broker> all = new TreeMap<>();
         addresses.forEach((key, address) -> Broker.parse(key.substring(PREFIX.length()), address)
             .ifPresent(broker -> all.put(broker.id(), broker)));
         all.put(self.id(), self);

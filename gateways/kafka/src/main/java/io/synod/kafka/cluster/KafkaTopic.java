@@ -22,10 +22,14 @@ public record KafkaTopic(String name, List<LogInfo> partitions)
     /** Empty while a log is missing or is being created. */
     static Optional<KafkaTopic> of(final TopicParts parts)
     {
-        final boolean isComplete = parts.missing().isEmpty();
-        return Optional.of(parts).filter(each -> isComplete).map(each -> new KafkaTopic(each.names().topic(),
-            IntStream.range(0, each.partitions()).mapToObj(index -> each.partition(index).orElseThrow()).toList()))
-            .filter(topic -> topic.partitions.stream().noneMatch(log -> log.state() == LogInfo.State.CREATING));
+        if (!parts.missing().isEmpty())
+        {
+            return Optional.empty();
+        }
+        final List<LogInfo> logs =
+            IntStream.range(0, parts.partitions()).mapToObj(index -> parts.partition(index).orElseThrow()).toList();
+        return logs.stream().anyMatch(log -> log.state() == LogInfo.State.CREATING) ?
+            Optional.empty() : Optional.of(new KafkaTopic(parts.names().topic(), logs));
     }
 
     /** The id that Kafka clients see. A topic that is created again gets another. */

@@ -14,6 +14,7 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.topics.Topics;
 import io.synod.topics.format.TopicLogs;
@@ -35,6 +36,7 @@ public final class TopicCache
 
     private final NamedLogs logs;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<KafkaTopic>> lookups = new ConcurrentHashMap<>();
 
     public TopicCache(final NamedLogs logs)
     {
@@ -93,13 +95,30 @@ public final class TopicCache
         return topic;
     }
 
+    /** Shares a lookup that is under way, because one request may name all partitions of a topic. */
+    private CompletableFuture<KafkaTopic> lookUpOnce(final String name)
+    {
+        final CompletableFuture<KafkaTopic> lookup = new CompletableFuture<>();
+        final CompletableFuture<KafkaTopic> earlier = lookups.putIfAbsent(name, lookup);
+        if (earlier != null)
+        {
+            return earlier;
+        }
+        final Future<?> unused = Futures.attempt(() -> lookUp(name)).handle((topic, ex) ->
+        {
+            lookups.remove(name);
+            return ex == null ? lookup.complete(topic) : lookup.completeExceptionally(ex);
+        });
+        return lookup;
+    }
+
     /** Opens a partition. The future is already complete if it has been opened before. */
     public CompletableFuture<Partition> partition(final String topic, final int index)
     {
         final Entry known = entries.get(topic);
         if (known == null || index >= known.topic.partitions().size())
         {
-            return lookUp(topic).thenCompose(found -> open(found, index, new HashMap<>()));
+            return lookUpOnce(topic).thenCompose(found -> open(found, index, new HashMap<>()));
         }
         final Partition open = known.open.get(index);
         return open == null ? open(known.topic, index, known.open) : CompletableFuture.completedFuture(open);
@@ -149,7 +168,7 @@ public final class TopicCache
             if (known != null && known.open.values().remove(partition))
             {
                 // The listing stays for now, as the fallback of refresh.
-                final Future<?> unused = lookUp(partition.topic());
+                final Future<?> unused = lookUpOnce(partition.topic());
             }
         }
         return error;

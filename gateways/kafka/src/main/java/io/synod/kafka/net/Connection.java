@@ -4,6 +4,7 @@ package io.synod.kafka.net;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.kafka.common.errors.InvalidRequestException;
 
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
@@ -28,8 +30,6 @@ final class Connection extends ChannelInboundHandlerAdapter
 {
     private static final int MAX_IN_FLIGHT = 16;
     private static final long MEMORY_RETRY_MS = 5;
-    /** A client has this long to send one request, and to read one response. */
-    private static final long STALL_NS = TimeUnit.SECONDS.toNanos(Long.getLong("synod.kafka.stallSeconds", 20));
     /** Kafka's default. Its clients close their idle connections a little earlier. */
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
 
@@ -38,6 +38,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final Apis apis;
     private final MemoryBudget requestMemory;
     private final MemoryBudget responseMemory;
+    private final long stallNs;
     private final FrameReader frames;
     private final Deque<Exchange> inFlight = new ArrayDeque<>();
     private final Future<?> watchdog;
@@ -53,16 +54,17 @@ final class Connection extends ChannelInboundHandlerAdapter
 
     Connection(
         final Channel channel, final Session session, final Apis apis, final MemoryBudget requestMemory,
-        final MemoryBudget responseMemory)
+        final MemoryBudget responseMemory, final Duration stallLimit)
     {
         this.channel = channel;
         this.session = session;
         this.apis = apis;
         this.requestMemory = requestMemory;
         this.responseMemory = responseMemory;
+        stallNs = stallLimit.toNanos();
         frames = new FrameReader(requestMemory);
         watchdog = channel.eventLoop()
-            .scheduleWithFixedDelay(this::checkProgress, STALL_NS / 4, STALL_NS / 4, TimeUnit.NANOSECONDS);
+            .scheduleWithFixedDelay(this::checkProgress, stallNs / 4, stallNs / 4, TimeUnit.NANOSECONDS);
     }
 
     @Override
@@ -123,7 +125,8 @@ final class Connection extends ChannelInboundHandlerAdapter
         }
         catch (final RuntimeException | OutOfMemoryError ex)
         {
-            fail(ex instanceof CompletionException ? Level.DEBUG : Level.WARNING, ex.toString());
+            fail(ex instanceof CompletionException ? Level.DEBUG : Level.WARNING,
+                ex instanceof InvalidRequestException ? ex.getMessage() : ex.toString());
             respond();
         }
         finally
@@ -218,11 +221,11 @@ final class Connection extends ChannelInboundHandlerAdapter
     private void checkProgress()
     {
         final long nowNs = System.nanoTime();
-        if (awaitsClient && nowNs - readNs > STALL_NS)
+        if (awaitsClient && nowNs - readNs > stallNs)
         {
             fail(Level.WARNING, "it has not finished its request in time");
         }
-        else if (unsent > 0 && nowNs - writeNs > STALL_NS)
+        else if (unsent > 0 && nowNs - writeNs > stallNs)
         {
             fail(Level.WARNING, "it has not read a response in time");
         }

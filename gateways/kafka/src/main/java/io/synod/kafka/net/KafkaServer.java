@@ -3,6 +3,7 @@ package io.synod.kafka.net;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -32,6 +33,7 @@ public final class KafkaServer implements AutoCloseable
     private final Apis apis;
     private final int maxConnections;
     private final Channel listener;
+    private volatile Duration stallLimit = Duration.ofSeconds(20);
 
     /**
      * Binds the address, but accepts no connection before {@link #start}.
@@ -67,6 +69,12 @@ public final class KafkaServer implements AutoCloseable
         return ((InetSocketAddress)listener.localAddress()).getPort();
     }
 
+    /** Changes how long a client may take to send one request, or to read one response. */
+    void stallLimit(final Duration limit)
+    {
+        stallLimit = limit;
+    }
+
     /** Begins to accept connections. */
     public void start()
     {
@@ -93,7 +101,8 @@ public final class KafkaServer implements AutoCloseable
             }
             channels.add(channel);
             final Session session = new Session((InetSocketAddress)channel.remoteAddress(), Access.ALL);
-            channel.pipeline().addLast(new Connection(channel, session, apis, requestMemory, responseMemory));
+            channel.pipeline().addLast(
+                new Connection(channel, session, apis, requestMemory, responseMemory, stallLimit));
         }
     }
 }

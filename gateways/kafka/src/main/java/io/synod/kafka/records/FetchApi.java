@@ -3,14 +3,19 @@ package io.synod.kafka.records;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
+import org.apache.kafka.common.message.FetchRequestData.FetchTopic;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -69,8 +74,19 @@ public final class FetchApi implements AutoCloseable
                 new FetchResponseData().setErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND.code()));
         }
         final List<PartitionFetch> parts = new ArrayList<>();
-        request.data().topics().forEach(topic -> topic.partitions().forEach(partition -> parts.add(new PartitionFetch(
-            topic.topic(), partition, Futures.attempt(() -> find(request, topic.topic(), partition.partition()))))));
+        final Set<TopicPartition> named = new HashSet<>();
+        for (final FetchTopic topic : request.data().topics())
+        {
+            for (final FetchPartition partition : topic.partitions())
+            {
+                // Each part takes a cursor, so repetitions could use them all up.
+                if (named.add(new TopicPartition(topic.topic(), partition.partition())))
+                {
+                    parts.add(new PartitionFetch(topic.topic(), partition,
+                        Futures.attempt(() -> find(request, topic.topic(), partition.partition()))));
+                }
+            }
+        }
         final Fetch fetch = new Fetch(request, parts);
         return CompletableFuture.allOf(parts.stream().map(PartitionFetch::found).toArray(CompletableFuture[]::new))
             .exceptionally(ex -> null).thenCompose(found ->

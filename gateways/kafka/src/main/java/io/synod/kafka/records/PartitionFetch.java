@@ -54,7 +54,7 @@ final class PartitionFetch
         return found;
     }
 
-    /** Takes a cursor. {@code wake} is run when the leader reports the end of the partition. */
+    /** Takes a cursor at the requested offset. */
     void begin(final Fetch.Context context)
     {
         try

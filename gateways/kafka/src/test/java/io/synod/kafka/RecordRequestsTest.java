@@ -1,0 +1,342 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.ListOffsetsRequestData;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
+import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
+import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.kafka.protocol.Apis;
+import io.synod.testing.LocalCluster;
+import io.synod.topics.Topics;
+
+import static io.synod.kafka.Wire.batch;
+import static io.synod.kafka.Wire.idempotent;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Single requests for records, against one member. */
+@Tag("slow")
+@Tag("once")
+class RecordRequestsTest
+{
+    private static KafkaCluster cluster;
+    private static int topics;
+
+    private RawKafka raw;
+    private String topic;
+
+    @BeforeAll
+    static void start() throws Exception
+    {
+        cluster = new KafkaCluster(
+            LocalCluster.builder(1).namedLogs().start(), config -> config.withAutoCreateTopics(false));
+    }
+
+    @BeforeEach
+    void connect() throws Exception
+    {
+        topic = "t" + topics++;
+        cluster.createTopic(topic, 1);
+        raw = cluster.raw(0);
+    }
+
+    @AfterEach
+    void closeClients()
+    {
+        cluster.closeClients();
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        cluster.close();
+    }
+
+    /** The base offset, or the name of the error. */
+    private String send(final MemoryRecords batch) throws IOException
+    {
+        final PartitionProduceResponse response = Wire.produce(raw, topic, batch);
+        return response.errorCode() == 0 ? "" + response.baseOffset() : Errors.forCode(response.errorCode()).name();
+    }
+
+    private static int[] versionsOf(final ApiKeys key)
+    {
+        final Apis.Api api = cluster.apis().find(key.id);
+        return IntStream.rangeClosed(api.minVersion(), api.maxVersion()).toArray();
+    }
+
+    @Test
+    void servesEveryVersionOfTheRequestsForRecords() throws Exception
+    {
+        final List<String> expected = new ArrayList<>();
+        for (final int version : versionsOf(ApiKeys.PRODUCE))
+        {
+            assertEquals(expected.size(),
+                Wire.only(raw.call(Wire.produce(topic, batch("v")), version, ProduceResponseData.class)).baseOffset());
+            expected.add(expected.size() + "=v");
+        }
+        for (final int version : versionsOf(ApiKeys.FETCH))
+        {
+            final FetchRequestData all = Wire.fetch(topic, 0, 1 << 20).setMaxWaitMs(30_000);
+            final PartitionData data = Wire.only(raw.call(all, version, FetchResponseData.class));
+            assertEquals(expected.size(), data.highWatermark());
+            assertEquals(expected.subList(0, Math.max(1, Wire.textsOf(data).size())), Wire.textsOf(data));
+        }
+        for (final int version : versionsOf(ApiKeys.LIST_OFFSETS))
+        {
+            assertEquals(expected.size(), listOffset(ListOffsetsRequest.LATEST_TIMESTAMP, version));
+        }
+        final Set<Long> producerIds = new HashSet<>();
+        for (final int version : versionsOf(ApiKeys.INIT_PRODUCER_ID))
+        {
+            final long id = raw.call(new InitProducerIdRequestData().setTransactionalId(null), version,
+                InitProducerIdResponseData.class).producerId();
+            assertTrue(id >= 0 && producerIds.add(id));
+        }
+    }
+
+    private long listOffset(final long timestampMs, final int version) throws IOException
+    {
+        final ListOffsetsRequestData request = new ListOffsetsRequestData().setTopics(List.of(new ListOffsetsTopic()
+            .setName(topic).setPartitions(List.of(new ListOffsetsPartition().setTimestamp(timestampMs)))));
+        return raw.call(request, version, ListOffsetsResponseData.class).topics().get(0).partitions().get(0).offset();
+    }
+
+    @Test
+    void servesEveryVersionOfTheRequestsAboutTheCluster() throws Exception
+    {
+        for (final int version : versionsOf(ApiKeys.METADATA))
+        {
+            final MetadataResponseData response = raw.call(Wire.metadata(topic), version, MetadataResponseData.class);
+            assertEquals(cluster.port(0), response.brokers().find(0).port());
+            assertEquals(List.of(0), response.topics().find(topic).partitions().get(0).isrNodes());
+        }
+        assertEquals(raw.call(Wire.metadata(topic), 12, MetadataResponseData.class).clusterId(),
+            raw.call(new DescribeClusterRequestData(), 0, DescribeClusterResponseData.class).clusterId());
+        final ApiVersionsRequestData hello =
+            new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
+        for (final int version : versionsOf(ApiKeys.API_VERSIONS))
+        {
+            final ApiVersionsResponseData response = raw.call(hello, version, ApiVersionsResponseData.class);
+            assertEquals(cluster.apis().all().size(), response.apiKeys().size());
+            assertEquals(0, response.apiKeys().find(ApiKeys.PRODUCE.id).minVersion());
+        }
+        assertEquals(Errors.UNSUPPORTED_VERSION.code(), raw.call(hello, 5, ApiVersionsResponseData.class).errorCode());
+    }
+
+    @Test
+    void findsATopicByItsIdAndNamesWhatIsWrongWithOthers() throws Exception
+    {
+        final Uuid id = raw.call(Wire.metadata(topic), 12, MetadataResponseData.class).topics().find(topic).topicId();
+        final MetadataRequestData byId =
+            new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(null).setTopicId(id)));
+        assertNotNull(raw.call(byId, 12, MetadataResponseData.class).topics().find(topic));
+
+        for (final String name : List.of("missing", "a/b", "", "..", "x".repeat(194)))
+        {
+            assertEquals(name.equals("missing") ? Errors.UNKNOWN_TOPIC_OR_PARTITION : Errors.INVALID_TOPIC_EXCEPTION,
+                Errors.forCode(raw.call(Wire.metadata(name), 12, MetadataResponseData.class).topics().find(name)
+                .errorCode()), name);
+        }
+    }
+
+    @Test
+    void storesAResentBatchOnceAtItsFirstOffset() throws Exception
+    {
+        assertEquals("0", send(idempotent(7, 0, 0, "a", "b")));
+        assertEquals("2", send(batch("other")));
+        assertEquals("3", send(idempotent(7, 0, 2, "c")));
+        assertEquals("0", send(idempotent(7, 0, 0, "a", "b")));
+
+        cluster.stopGateway(0);
+        cluster.startGateway(0);
+        raw = cluster.raw(0);
+        assertEquals("3", send(idempotent(7, 0, 2, "c")));
+        assertEquals("4", send(idempotent(7, 0, 3, "d")));
+        assertEquals(List.of("0=a", "1=b", "2=other", "3=c", "4=d"), Wire.readAll(raw, topic));
+    }
+
+    @Test
+    void rejectsGapsAndStaleEpochs() throws Exception
+    {
+        assertEquals("UNKNOWN_PRODUCER_ID", send(idempotent(7, 0, 1, "overtook the first batch")));
+        assertEquals("0", send(idempotent(7, 0, 0, "a")));
+        assertEquals("OUT_OF_ORDER_SEQUENCE_NUMBER", send(idempotent(7, 0, 2, "gap")));
+        assertEquals("OUT_OF_ORDER_SEQUENCE_NUMBER", send(idempotent(7, 1, 1, "an epoch starts at 0")));
+        assertEquals("1", send(idempotent(7, 1, 0, "b")));
+        assertEquals("INVALID_PRODUCER_EPOCH", send(idempotent(7, 0, 1, "stale")));
+
+        cluster.stopGateway(0);
+        cluster.startGateway(0);
+        raw = cluster.raw(0);
+        assertEquals("INVALID_PRODUCER_EPOCH", send(idempotent(7, 0, 1, "stale")));
+        assertEquals("2", send(idempotent(7, 1, 1, "c")));
+        assertEquals(List.of("0=a", "1=b", "2=c"), Wire.readAll(raw, topic));
+    }
+
+    @Test
+    void keepsTheOrderOfOverlappingRequestsToAPartitionThatIsNotOpenYet() throws Exception
+    {
+        for (int index = 0; index < 100; index++)
+        {
+            raw.send(Wire.produce(topic, batch("v" + index)), Wire.PRODUCE_VERSION);
+        }
+        for (int index = 0; index < 100; index++)
+        {
+            assertEquals(index, Wire.only(raw.receive(ProduceResponseData.class)).baseOffset());
+        }
+    }
+
+    @Test
+    void storesWhatAProducerWithoutAcksSentBeforeItClosed() throws Exception
+    {
+        for (int index = 0; index < 200; index++)
+        {
+            raw.send(Wire.produce(topic, batch("v".repeat(1000))).setAcks((short)0), Wire.PRODUCE_VERSION);
+        }
+        raw.close();
+        KafkaCluster.await("all records", () -> cluster.node(0).log(topic + "/0").endSequence().get() == 201);
+    }
+
+    @Test
+    void storesABatchThatExceedsOneEntry() throws Exception
+    {
+        final String[] values = IntStream.range(0, 10_000).mapToObj(index -> index + "v".repeat(90))
+            .toArray(String[]::new);
+        assertEquals("0", send(idempotent(7, 0, 0, values)));
+        assertTrue(List.of("0", "-1").contains(send(idempotent(7, 0, 0, values))));
+        assertEquals(IntStream.range(0, values.length).mapToObj(index -> index + "=" + values[index]).toList(),
+            Wire.readAll(raw, topic));
+    }
+
+    @Test
+    void limitsTheSizeOfOneRecord() throws Exception
+    {
+        assertEquals("0", send(batch("v".repeat((1 << 20) - 100))));
+        assertEquals("MESSAGE_TOO_LARGE", send(batch("small", "v".repeat(1 << 20))));
+        assertEquals("1", send(batch("v".repeat((1 << 20) - 18))));
+        assertEquals(2, Wire.readAll(raw, topic).size());
+    }
+
+    @Test
+    void rejectsTransactions() throws Exception
+    {
+        assertEquals(Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code(), raw.call(
+            new InitProducerIdRequestData().setTransactionalId("x"), 4, InitProducerIdResponseData.class).errorCode());
+        assertEquals("TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
+            send(MemoryRecords.withTransactionalRecords(Compression.NONE, 7, (short)0, 0, Wire.records("a"))));
+        assertEquals(List.of(), Wire.readAll(raw, topic));
+    }
+
+    @Test
+    void aFetchWaitsForTheNextRecord() throws Exception
+    {
+        raw.send(Wire.fetch(topic, 0, 1000).setMaxWaitMs(30_000), Wire.FETCH_VERSION);
+        Wire.produce(cluster.raw(0), topic, batch("a"));
+        assertEquals(List.of("0=a"), Wire.textsOf(Wire.only(raw.receive(FetchResponseData.class))));
+
+        final long startNs = System.nanoTime();
+        final FetchRequestData more = Wire.fetch(topic, 0, 1000).setMinBytes(500).setMaxWaitMs(200);
+        assertEquals(List.of("0=a"), Wire.textsOf(Wire.only(raw.call(more, 12, FetchResponseData.class))));
+        assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(200));
+    }
+
+    @Test
+    void aPartialFetchReportsTheTrueEndAndAlwaysHasOneRecord() throws Exception
+    {
+        send(batch("a".repeat(100), "b", "c"));
+        final FetchRequestData tiny = Wire.fetch(topic, 0, 1).setMaxWaitMs(30_000);
+        final PartitionData data = Wire.only(raw.call(tiny, Wire.FETCH_VERSION, FetchResponseData.class));
+        assertEquals(List.of("0=" + "a".repeat(100)), Wire.textsOf(data));
+        assertEquals(3, data.highWatermark());
+
+        assertEquals(Errors.NONE.code(), Wire.fetch(raw, topic, 3).errorCode());
+        assertEquals(Errors.OFFSET_OUT_OF_RANGE.code(), Wire.fetch(raw, topic, 4).errorCode());
+        assertEquals(Errors.OFFSET_OUT_OF_RANGE.code(), Wire.fetch(raw, topic, -1).errorCode());
+    }
+
+    @Test
+    void stopsAtACommandThatIsNotARecord() throws Exception
+    {
+        send(batch("a"));
+        cluster.node(0).log(topic + "/0").append(new byte[] {9}).get();
+        send(batch("c"));
+
+        assertEquals(List.of("0=a"), Wire.textsOf(Wire.fetch(raw, topic, 0)));
+        assertEquals(Errors.CORRUPT_MESSAGE.code(), Wire.fetch(raw, topic, 1).errorCode());
+        assertEquals(List.of("2=c"), Wire.textsOf(Wire.fetch(raw, topic, 2)));
+    }
+
+    @Test
+    void reportsWhatRetentionHasDeleted() throws Exception
+    {
+        Topics.on(cluster.node(0).logs()).alter(topic, options -> options.withRetentionMaxBytes(16 << 20)).get();
+        for (int index = 0; index < 48; index++)
+        {
+            assertEquals("" + index, send(batch("v".repeat(1_000_000))));
+        }
+        KafkaCluster.await("a truncation", () -> listOffset(ListOffsetsRequest.EARLIEST_TIMESTAMP, 5) > 0);
+        KafkaCluster.await("the error",
+            () -> Wire.fetch(raw, topic, 0).errorCode() == Errors.OFFSET_OUT_OF_RANGE.code());
+        assertTrue(listOffset(0, 5) > 0);
+    }
+
+    @Test
+    void closesAConnectionAtOnceAfterAnOversizedOrUnknownRequest() throws Exception
+    {
+        final List<byte[]> starts = List.of(
+            ByteBuffer.allocate(6).putInt(Integer.MAX_VALUE).putShort(ApiKeys.PRODUCE.id).array(),
+            ByteBuffer.allocate(6).putInt(3 << 20).putShort(ApiKeys.METADATA.id).array(),
+            ByteBuffer.allocate(6).putInt(-1).array(),
+            "GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII),
+            ByteBuffer.allocate(14).putInt(10).putShort((short)999).array(),
+            ByteBuffer.allocate(14).putInt(10).putShort(ApiKeys.PRODUCE.id).putShort((short)2).array(),
+            ByteBuffer.allocate(18).putInt(14).putShort(ApiKeys.METADATA.id).putShort((short)1).putInt(1)
+            .putShort((short)-1).putInt(Integer.MAX_VALUE).array());
+        for (final byte[] start : starts)
+        {
+            final RawKafka bad = cluster.raw(0);
+            bad.write(start);
+            assertTrue(bad.isClosedByGateway());
+        }
+        assertEquals("0", send(batch("still served")));
+    }
+}
