@@ -195,13 +195,12 @@ public final class ConsumerGroup
         final String action = verb + " " + this;
         try (Store store = Store.on(topic.groupsLog()))
         {
-            final TxnResult result = topic.await(() -> store.commit(Txn.when(GroupKeys.isEmpty(keys.live()),
-                GroupKeys.isEmpty(keys.holds())).then(steps).otherwise(Op.list(keys.holds()))), action);
+            final TxnResult result =
+                topic.await(() -> store.commit(Txn.when(GroupKeys.isEmpty(keys.live())).then(steps)), action);
             if (!result.succeeded())
             {
-                throw new SynodException(Reason.REJECTED, "cannot " + action + (result.results().get(0).count() > 0 ?
-                    " while a prepared transaction holds one of its offsets: finish that transaction first" :
-                    " while it has consumers: close them, or wait until the leases of dead ones have expired"));
+                throw new SynodException(Reason.REJECTED, "cannot " + action +
+                    " while it has consumers: close them, or wait until the leases of dead ones have expired");
             }
             return result;
         }

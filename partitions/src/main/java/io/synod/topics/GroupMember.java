@@ -261,7 +261,7 @@ final class GroupMember
 
     private Op claim(final int partition)
     {
-        return Txn.when(Condition.isMissing(keys.owner(partition)), Condition.isMissing(keys.hold(partition)))
+        return Txn.when(Condition.isMissing(keys.owner(partition)))
             .then(Op.put(keys.owner(partition), name()).withLease(lease), Op.get(keys.offset(partition)),
             Op.get(keys.position(partition)), Op.get(keys.errors(partition)));
     }

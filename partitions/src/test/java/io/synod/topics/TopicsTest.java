@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,12 +30,8 @@ import io.synod.Start;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
-import io.synod.store.Op;
 import io.synod.store.Store;
-import io.synod.store.Txn;
 import io.synod.testing.LocalCluster;
-import io.synod.topics.format.GroupKeys;
-import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -331,24 +326,6 @@ class TopicsTest
             assertEquals(4, topic.groups().get(0).partitions().get(0).offset());
             assertEquals(0, stalled.poll(10, Duration.ZERO));
             assertEquals(List.of(), stalled.assignments());
-        }
-    }
-
-    @Test
-    void aHoldDelaysTheNextOwnerUntilItsOffsetIsStored() throws Exception
-    {
-        final Topic topic = topics.create("hold", 2).get();
-        final GroupKeys keys = new GroupKeys("g");
-        try (Store store = Store.on(topic.groupsLog()); TopicConsumer consumer = consumer(topic, GROUP))
-        {
-            store.put(keys.hold(1), new byte[0]).get();
-            pollUntil(() -> !consumer.assignments().isEmpty(), consumer);
-            assertEquals(Optional.empty(), consumer.assignment(1));
-
-            final GroupOffset offset = new GroupOffset(topic.partitionLog(1).logId(), 7, 0, true);
-            store.commit(Txn.of(keys.putOffset(1, offset), Op.delete(keys.hold(1)))).get();
-            pollUntil(() -> consumer.assignment(1).isPresent(), consumer);
-            assertEquals(7, consumer.assignment(1).orElseThrow().nextSequence());
         }
     }
 

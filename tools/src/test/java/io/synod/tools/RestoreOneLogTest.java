@@ -113,7 +113,6 @@ final class RestoreOneLogTest
         producer.send(null, "unread").get();
         try (Store groups = Store.on(logs.log("orders/groups")))
         {
-            groups.put(new GroupKeys("billing").hold(0), bytes("a transaction of the original")).get();
             groups.put(new GroupKeys("billing").owner(1), bytes("a consumer of the original")).get();
         }
         appender = AtomicAppender.open(logs, "appender").get();

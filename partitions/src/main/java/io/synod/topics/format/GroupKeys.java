@@ -25,16 +25,14 @@ import io.synod.store.Txn;
  * live/GROUP/consumers/LEASE+   a consumer's name; has its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
  * live/GROUP/kafka              the {@link KafkaMembers}; has their coordinator's lease, and excludes other consumers
- * holds/GROUP/PARTITION         any value. While it exists, no consumer can claim the partition
  * </pre>
- * A hold lets a prepared transaction commit an offset after its consumer has died. Release 0.1.0 reads and writes only
- * the offset, so a position is valid only if it has the same revision as its offset.
+ * Release 0.1.0 reads and writes only the offset, so a position is valid only if it has the same revision as its
+ * offset.
  */
 public record GroupKeys(String group)
 {
     public static final String OFFSETS = "offsets/";
     public static final String LIVE = "live/";
-    public static final String HOLDS = "holds/";
     /** The offset that stands for the oldest retained record. */
     public static final long BEGINNING = 0;
 
@@ -112,16 +110,6 @@ public record GroupKeys(String group)
     public String owner(final int partition)
     {
         return LIVE + group + "/owners/" + partition;
-    }
-
-    public KeyRange holds()
-    {
-        return KeyRange.prefix(HOLDS + group + "/");
-    }
-
-    public String hold(final int partition)
-    {
-        return HOLDS + group + "/" + partition;
     }
 
     /** The step that stores an offset. It is not fenced. */

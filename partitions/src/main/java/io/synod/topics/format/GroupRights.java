@@ -16,7 +16,7 @@ public final class GroupRights
     /** The folders of the store in a log {@code TOPIC/groups}. Only the keys of live consumers have leases. */
     public static KeyFolders foldersOf(final String logName)
     {
-        return new KeyFolders(List.of(GroupKeys.LIVE, GroupKeys.OFFSETS, GroupKeys.HOLDS),
+        return new KeyFolders(List.of(GroupKeys.LIVE, GroupKeys.OFFSETS),
             (caller, key) -> refusal(caller, logName, key));
     }
 

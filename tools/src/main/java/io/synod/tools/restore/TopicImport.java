@@ -170,8 +170,7 @@ final class TopicImport
     {
         try (Store store = Store.on(tool.await(logs.logAsync(names.groups()))))
         {
-            tool.await(store.commit(
-                Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)), Op.delete(KeyRange.prefix(GroupKeys.HOLDS)))));
+            tool.await(store.commit(Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)))));
             final List<Op> puts = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE)).offsets().stream()
                 .map(this::rewritten).toList();
             for (int from = 0; from < puts.size(); from += OFFSETS_PER_COMMIT)
