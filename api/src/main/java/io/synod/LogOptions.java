@@ -15,7 +15,8 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+
+import io.synod.support.Names;
 
 /**
  * The options of a named log. Instances are immutable: each {@code with} method returns a copy, or throws
@@ -43,7 +44,6 @@ public final class LogOptions
     private static final String AGE = "retention.ageNs";
     private static final String INTERVAL = "retention.snapshotInterval";
     private static final String PROPERTY = "property.";
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final LogOptions DEFAULTS =
         new LogOptions(new TreeMap<>(Map.of(REPLICAS, Integer.toString(DEFAULT_REPLICAS))));
 
@@ -379,7 +379,7 @@ public final class LogOptions
 
     private static String word(final String what, final String word)
     {
-        if (!WORD.matcher(Objects.requireNonNull(word, what + " must not be null")).matches())
+        if (!Names.isWord(Objects.requireNonNull(word, what + " must not be null")))
         {
             throw new IllegalArgumentException(
                 what + " must be 1 to 64 ASCII letters, digits, '.', '_' or '-', and start with a letter or digit");

@@ -3,11 +3,10 @@ package io.synod;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /**
  * Signals that a node, a client or the store could not perform an operation. {@link #reason} identifies the cause, and
@@ -103,12 +102,7 @@ public class SynodException extends IllegalStateException implements SynodFailur
      */
     public static Optional<SynodFailure> failureOf(final Throwable thrown)
     {
-        Throwable cause = thrown;
-        while (cause instanceof ExecutionException || cause instanceof CompletionException)
-        {
-            cause = cause.getCause();
-        }
-        return cause instanceof SynodFailure failure ? Optional.of(failure) : Optional.empty();
+        return Causes.unwrapAll(thrown) instanceof SynodFailure failure ? Optional.of(failure) : Optional.empty();
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Names;
 
 /** The requests of applications to the catalog. Every command can be repeated safely. Thread-safe; never blocks. */
 public final class CatalogClient
@@ -187,7 +188,8 @@ public final class CatalogClient
     /** Lists the logs whose names start with a prefix, in the order of the names. */
     public CompletableFuture<List<CatalogEntry>> list(final String prefix)
     {
-        return LogNames.isPrefix(Objects.requireNonNull(prefix, "prefix must not be null")) ?
+        Objects.requireNonNull(prefix, "prefix must not be null");
+        return Names.isPathPrefix(prefix, NamedLogs.MAX_NAME_LENGTH) ?
             listAfter(prefix, "", new ArrayList<>()) : CompletableFuture.completedFuture(List.of());
     }
 

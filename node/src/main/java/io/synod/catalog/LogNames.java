@@ -4,6 +4,7 @@ package io.synod.catalog;
 import java.util.Objects;
 
 import io.synod.NamedLogs;
+import io.synod.support.Names;
 
 /** The rules for the names of logs. */
 public final class LogNames
@@ -21,39 +22,13 @@ public final class LogNames
      */
     public static String check(final String name)
     {
-        if (!isValid(Objects.requireNonNull(name, "name must not be null")))
+        if (!Names.isPath(Objects.requireNonNull(name, "name must not be null"), NamedLogs.MAX_NAME_LENGTH))
         {
             throw new IllegalArgumentException("'" + printable(name, MAX_SHOWN_LENGTH) + "' is not a valid log name: " +
                 "use 1 to " + NamedLogs.MAX_NAME_LENGTH + " ASCII letters, digits, '.', '_', '-' and '/', with a " +
                 "letter or digit at the start and after each '/'");
         }
         return name;
-    }
-
-    static boolean isValid(final String name)
-    {
-        return !name.isEmpty() && !name.endsWith("/") && isPrefix(name);
-    }
-
-    /** Returns whether some valid name starts with a text. */
-    static boolean isPrefix(final String text)
-    {
-        if (text.length() > NamedLogs.MAX_NAME_LENGTH)
-        {
-            return false;
-        }
-        boolean isPartStart = true;
-        for (int i = 0; i < text.length(); i++)
-        {
-            final char c = text.charAt(i);
-            final boolean isAlphanumeric = c < 128 && Character.isLetterOrDigit(c);
-            if (!isAlphanumeric && (isPartStart || "._-/".indexOf(c) < 0))
-            {
-                return false;
-            }
-            isPartStart = c == '/';
-        }
-        return true;
     }
 
     /** Shortens a text, and replaces the characters that could control a terminal. */

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import io.synod.LogSurvivors.State;
 import io.synod.protocol.MemberSet;
+import io.synod.support.Causes;
 
 /** This node's part in each {@link Recovery}: responds to inquiries, carries out orders, and retires old replicas. */
 final class Recoverer
@@ -140,7 +140,7 @@ final class Recoverer
                 MemberSet.EMPTY, contents, printable(local.fault()));
         }
         final String problem = inspected.handle((done, ex) ->
-            ex == null ? "" : printable(String.valueOf(ex instanceof CompletionException ? ex.getCause() : ex))).join();
+            ex == null ? "" : printable(String.valueOf(Causes.unwrap(ex)))).join();
         return local.isAdmitted() ? new Finding(nodeId, State.RUNNING, local.roll(), local.heard(), contents, problem) :
             new Finding(nodeId, State.EMPTY, Roll.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
     }

@@ -4,13 +4,13 @@ package io.synod.messaging;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.Names;
 
 /** The replicated state of a sender: a queue for each target, and whether a {@link ConsistentCut} has paused it. */
 final class OutboxState implements MessageOutbox
@@ -18,7 +18,6 @@ final class OutboxState implements MessageOutbox
     /** A pause expires after this time, because the client that takes the cut may die. */
     private static final long HOLD_NS = 2_000_000_000L;
     private static final long NOT_HELD = 0;
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9][A-Za-z0-9._-]*)*");
 
     /** An empty queue remains, because the numbers of its target's messages must continue. */
     private final Map<String, OutboxQueue> byTarget = new LinkedHashMap<>();
@@ -32,7 +31,7 @@ final class OutboxState implements MessageOutbox
 
     static boolean isName(final String target)
     {
-        return target.length() <= NamedLogs.MAX_NAME_LENGTH && NAME.matcher(target).matches();
+        return Names.isPath(target, NamedLogs.MAX_NAME_LENGTH);
     }
 
     @Override

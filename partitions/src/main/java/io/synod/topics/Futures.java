@@ -3,7 +3,6 @@ package io.synod.topics;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -12,6 +11,7 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /** Waiting for the cluster, and the failures that result. */
 final class Futures
@@ -37,7 +37,7 @@ final class Futures
 
     static SynodException failure(final String action, final Throwable thrown)
     {
-        final Throwable cause = causeOf(thrown);
+        final Throwable cause = Causes.unwrapAll(thrown);
         if (cause instanceof TimeoutException)
         {
             return new SynodException(Reason.TIMED_OUT, "cannot " + action + ": no result within " + TIMEOUT_S +
@@ -49,12 +49,6 @@ final class Futures
     static Reason reasonOf(final Throwable thrown)
     {
         return SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(Reason.FAULTED);
-    }
-
-    static Throwable causeOf(final Throwable thrown)
-    {
-        final boolean isWrapper = thrown instanceof ExecutionException || thrown instanceof CompletionException;
-        return isWrapper && thrown.getCause() != null ? causeOf(thrown.getCause()) : thrown;
     }
 
     /** The results in order. Fails if any fails, but only after all have completed. */

@@ -31,6 +31,7 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.store.Txn;
 import io.synod.store.TxnResult;
+import io.synod.support.Causes;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.PartitionErrors;
@@ -164,7 +165,7 @@ final class GroupMember
         notBeforeNs = nowNs() + RETRY_NS;
         abandonLease();
         final boolean isLeaseOver =
-            Futures.causeOf(thrown) instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE;
+            Causes.unwrapAll(thrown) instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE;
         if (!isLeaseOver && !Futures.reasonOf(thrown).isTransient())
         {
             throw Futures.failure("consume " + topic + " in the group '" + keys.group() + "'", thrown);
@@ -402,7 +403,7 @@ final class GroupMember
         {
             System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " has closed " +
                 "without its last commit, so the group '" + keys.group() + "' may receive some records again: " +
-                Futures.causeOf(failure));
+                Causes.unwrapAll(failure));
         }
     }
 }

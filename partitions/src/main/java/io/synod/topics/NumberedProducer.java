@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.topics.PartitionProducers.Partition;
 import io.synod.topics.format.ProducerMark;
 import io.synod.topics.format.RecordFormat;
@@ -216,7 +217,7 @@ public final class NumberedProducer<T> implements AutoCloseable
     /** Makes later sends fail, and returns the exception for this one. */
     private Throwable end(final Throwable thrown)
     {
-        final Throwable cause = Futures.causeOf(thrown);
+        final Throwable cause = Causes.unwrapAll(thrown);
         final Throwable explained = cause instanceof SynodException ended ? topic.explained(ended) : cause;
         failure.compareAndSet(null, Futures.failure("send to the " + topic + " after an earlier failure", explained));
         return explained;

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import io.synod.Codec;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
+import io.synod.support.Causes;
 import io.synod.topics.format.RecordFormat;
 
 /**
@@ -156,7 +157,7 @@ public final class Producer<T>
     {
         if (failure != null)
         {
-            final Throwable cause = Futures.causeOf(failure);
+            final Throwable cause = Causes.unwrapAll(failure);
             throw new CompletionException(cause instanceof SynodException ended ? topic.explained(ended) : cause);
         }
         return new RecordId(partition, sequence);

@@ -17,6 +17,7 @@ import io.synod.failure.Reason;
 import io.synod.store.Condition;
 import io.synod.store.Store;
 import io.synod.store.Txn;
+import io.synod.support.Causes;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
@@ -113,7 +114,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
 
     private CompletableFuture<LogInfo> explainLimit(final Throwable thrown)
     {
-        final Throwable cause = Futures.causeOf(thrown);
+        final Throwable cause = Causes.unwrapAll(thrown);
         return CompletableFuture.failedFuture(Futures.reasonOf(cause) != Reason.LIMIT_REACHED ? cause :
             new SynodException(Reason.LIMIT_REACHED, cause.getMessage() + ". The topic '" + names.topic() + "' is " +
             "incomplete: try again then, or run 'synod topic drop " + names.topic() + "'", cause));

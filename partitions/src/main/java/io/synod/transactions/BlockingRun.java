@@ -13,6 +13,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
+import io.synod.support.Causes;
 
 /** Runs the function of a transaction or a snapshot read on the caller's thread, and makes its reads block. */
 final class BlockingRun<T>
@@ -67,7 +68,7 @@ final class BlockingRun<T>
 
     private static <V> V valueOf(final CompletableFuture<V> future)
     {
-        final Throwable failure = StoreClient.causeOf(future.handle((value, thrown) -> thrown).join());
+        final Throwable failure = Causes.unwrap(future.handle((value, thrown) -> thrown).join());
         if (failure instanceof RuntimeException unchecked)
         {
             throw unchecked;

@@ -18,6 +18,7 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.Verdict;
@@ -219,13 +220,13 @@ final class PartitionLink
 
     static boolean isPassing(final Throwable thrown)
     {
-        return StoreClient.causeOf(thrown) instanceof RejectedExecutionException ||
+        return Causes.unwrap(thrown) instanceof RejectedExecutionException ||
             SynodException.failureOf(thrown).filter(failure -> failure.reason().isTransient()).isPresent();
     }
 
     static boolean isNotSent(final Throwable thrown)
     {
-        return StoreClient.causeOf(thrown) instanceof RejectedExecutionException ||
+        return Causes.unwrap(thrown) instanceof RejectedExecutionException ||
             SynodException.failureOf(thrown).filter(SynodFailure::isRetrySafe).isPresent();
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyValue;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Verdict;
@@ -69,7 +70,7 @@ final class Snapshot extends Reads
                 }
                 if (thrown != null || part.link.lostLogs() != part.lostLogs)
                 {
-                    throw replaced(part, StoreClient.causeOf(thrown));
+                    throw replaced(part, Causes.unwrap(thrown));
                 }
                 return response == null ? null : pageOf(response, part);
             });

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /** Opens a snapshot, and runs a function on it once. */
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -75,7 +76,7 @@ final class SnapshotRun<T> implements Run<T>
                 {
                     // A function that has caught a failed read must not return a partial result.
                     final RuntimeException failure = opened.end();
-                    end(value, failure != null ? failure : StoreClient.causeOf(thrown));
+                    end(value, failure != null ? failure : Causes.unwrap(thrown));
                 });
         }
     }

@@ -8,7 +8,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
@@ -273,11 +273,6 @@ final class StoreClient
         });
     }
 
-    static Throwable causeOf(final Throwable thrown)
-    {
-        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored")
     static <T> void forward(final CompletionStage<T> from, final CompletableFuture<T> to)
     {
@@ -289,7 +284,7 @@ final class StoreClient
             }
             else
             {
-                to.completeExceptionally(causeOf(thrown));
+                to.completeExceptionally(Causes.unwrap(thrown));
             }
         });
     }
@@ -319,7 +314,7 @@ final class StoreClient
         {
             if (thrown != null)
             {
-                result.completeExceptionally(causeOf(thrown));
+                result.completeExceptionally(Causes.unwrap(thrown));
             }
             else if (value != null)
             {

@@ -15,6 +15,7 @@ import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Wire;
 
 /**
@@ -71,7 +72,7 @@ public final class StoreGaps
             .exceptionally(thrown -> PartitionLink.hasReason(thrown, Reason.NOT_PERMITTED) ?
                 GapCheck.ofFirst(store, partitions).map(GapException::getMessage).stream().toList() :
                 List.of("store " + store + " could not be checked for missing partitions (" +
-                    StoreClient.causeOf(thrown).getMessage() + "): run 'synod partition list " + store + "'"));
+                    Causes.unwrap(thrown).getMessage() + "): run 'synod partition list " + store + "'"));
     }
 
     /** Describes a store, even one that {@link PartitionedStore#open} rejects because it has lost partition 0. */

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import io.synod.LogInfo;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Wire;
 
@@ -65,7 +66,7 @@ final class StoreSurvey
     {
         return step.exceptionallyCompose(thrown ->
         {
-            if (StoreClient.causeOf(thrown) instanceof GapException gap)
+            if (Causes.unwrap(thrown) instanceof GapException gap)
             {
                 note(gap);
             }

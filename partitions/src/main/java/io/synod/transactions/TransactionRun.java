@@ -15,6 +15,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Ruling;
@@ -113,7 +114,7 @@ final class TransactionRun<T> implements Run<T>
     {
         value = newValue;
         isSlow = client.environment.clock().nanoTime() - attemptNs > MAX_CLAIMED_NS;
-        thrownByFunction = StoreClient.causeOf(thrown);
+        thrownByFunction = Causes.unwrap(thrown);
         final RuntimeException failure = attempt.end(thrown == null);
         return attempt.needsUpgrade() && !client.isUpgraded() ?
             then(client.checkUpgraded(isAbandoned), checked -> onEnded(failure)) : onEnded(failure);
@@ -293,7 +294,7 @@ final class TransactionRun<T> implements Run<T>
 
     private Void onFailure(final Throwable thrown)
     {
-        final Throwable cause = StoreClient.causeOf(thrown);
+        final Throwable cause = Causes.unwrap(thrown);
         if (mayStartAgain(cause))
         {
             return retry(STALE);
@@ -324,7 +325,7 @@ final class TransactionRun<T> implements Run<T>
 
     static TransactionAbortedException aborted(final Throwable thrown)
     {
-        final Throwable cause = StoreClient.causeOf(thrown);
+        final Throwable cause = Causes.unwrap(thrown);
         return cause instanceof TransactionAbortedException known ? known :
             new TransactionAbortedException(reasonOf(cause), String.valueOf(cause.getMessage()), cause);
     }

@@ -31,6 +31,7 @@ import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
+import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.format.TopicLogs;
 
@@ -534,7 +535,7 @@ class TopicsTest
 
     private static void assertFails(final Reason reason, final String text, final Executable call)
     {
-        final Throwable thrown = Futures.causeOf(assertThrows(Exception.class, call));
+        final Throwable thrown = Causes.unwrapAll(assertThrows(Exception.class, call));
         assertEquals(reason, Futures.reasonOf(thrown), thrown::toString);
         assertTrue(thrown.getMessage().contains(text), thrown::toString);
     }

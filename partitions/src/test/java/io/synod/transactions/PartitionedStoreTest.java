@@ -37,6 +37,7 @@ import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Ruling;
@@ -115,7 +116,7 @@ class PartitionedStoreTest
     private static <X extends Throwable> CompletableFuture<X> failure(
         final Class<X> type, final CompletableFuture<?> of)
     {
-        return of.handle((value, thrown) -> assertInstanceOf(type, StoreClient.causeOf(thrown)));
+        return of.handle((value, thrown) -> assertInstanceOf(type, Causes.unwrap(thrown)));
     }
 
     private static CompletableFuture<Void> expectAbort(

@@ -16,6 +16,7 @@ import io.synod.simulation.LogsHost;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
 import io.synod.store.KeyValue;
+import io.synod.support.Causes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -74,7 +75,7 @@ record ScriptedStore(LogsHost host, PartitionedStore store)
         return of.handle((value, thrown) ->
         {
             final TransactionAbortedException aborted =
-                assertInstanceOf(TransactionAbortedException.class, StoreClient.causeOf(thrown));
+                assertInstanceOf(TransactionAbortedException.class, Causes.unwrap(thrown));
             assertEquals(reason, aborted.reason(), aborted.getMessage());
             assertTrue(aborted.getMessage().contains(words), aborted.getMessage());
             return null;

@@ -2,14 +2,14 @@
 package io.synod.branches;
 
 import java.util.Objects;
-import java.util.regex.Pattern;
+
+import io.synod.support.Names;
 
 /** The keys of one application's XA transactions. */
 public record BranchKeys(String application)
 {
     /** The prefix of all applications. */
     public static final String ROOT = "xa/";
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     public BranchKeys
     {
@@ -19,7 +19,7 @@ public record BranchKeys(String application)
     /** Whether an application or a resource may have this name. */
     public static boolean isName(final String name)
     {
-        return NAME.matcher(name).matches();
+        return Names.isWord(name);
     }
 
     /** Returns the name if it is valid. */

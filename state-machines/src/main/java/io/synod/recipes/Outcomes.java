@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
@@ -24,6 +23,7 @@ import io.synod.store.HeldLease;
 import io.synod.store.Refusal;
 import io.synod.store.Store;
 import io.synod.store.StoreException;
+import io.synod.support.Causes;
 
 /** Waits for futures of a store, and retries after failures that a recipe can recover from. */
 final class Outcomes
@@ -39,22 +39,16 @@ final class Outcomes
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Unwraps a {@link CompletionException}. */
-    static Throwable causeOf(final Throwable thrown)
-    {
-        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-    }
-
     /** Whether the outcome of a command is unknown. */
     static boolean isUnknown(final Throwable thrown)
     {
-        return causeOf(thrown) instanceof UnknownOutcomeException;
+        return Causes.unwrap(thrown) instanceof UnknownOutcomeException;
     }
 
     /** Calls {@code next} with the result of a stage, or with its unwrapped exception. */
     static <T> void then(final CompletionStage<T> stage, final BiConsumer<? super T, Throwable> next)
     {
-        stage.whenComplete((result, thrown) -> next.accept(result, causeOf(thrown)));
+        stage.whenComplete((result, thrown) -> next.accept(result, Causes.unwrap(thrown)));
     }
 
     /** Marks a future whose result is not needed, and which may fail. */
@@ -157,7 +151,7 @@ final class Outcomes
     static <T> CompletableFuture<T> untilKnown(final Supplier<CompletableFuture<T>> task)
     {
         return task.get().exceptionallyCompose(thrown ->
-            isUnknown(thrown) ? untilKnown(task) : CompletableFuture.failedFuture(causeOf(thrown)));
+            isUnknown(thrown) ? untilKnown(task) : CompletableFuture.failedFuture(Causes.unwrap(thrown)));
     }
 
     /** Runs a task with the store's shared lease, and again with the next lease if that one had already ended. */
@@ -166,7 +160,7 @@ final class Outcomes
     {
         return untilKnown(store::sharedLease).thenCompose(task).exceptionallyCompose(thrown ->
         {
-            final Throwable cause = causeOf(thrown);
+            final Throwable cause = Causes.unwrap(thrown);
             return cause instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE ?
                 pause(store).thenCompose(nothing -> withLease(store, task)) : CompletableFuture.failedFuture(cause);
         });

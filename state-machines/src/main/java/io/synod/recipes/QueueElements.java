@@ -19,6 +19,7 @@ import io.synod.store.OpResult;
 import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.store.Txn;
+import io.synod.support.Causes;
 
 /**
  * The elements of a queue, and their claims:
@@ -114,7 +115,7 @@ final class QueueElements extends StoreUser
             Op.put(claims + name, Outcomes.bytes(value)).withLease(lease), Op.get(items + name)})
             .thenApply(results -> results.isEmpty() ? Optional.<KeyValue>empty() : results.get(1).key())
             .exceptionallyCompose(thrown -> Outcomes.isUnknown(thrown) ? claimedWith(value) :
-                CompletableFuture.failedFuture(Outcomes.causeOf(thrown)))
+                CompletableFuture.failedFuture(Causes.unwrap(thrown)))
             .thenCompose(element -> element.isEmpty() ? claim() :
                 Attempt.done(element.map(found -> claimed(found, lease, value)), 0));
     }

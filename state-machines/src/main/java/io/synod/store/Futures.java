@@ -2,7 +2,6 @@
 package io.synod.store;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -10,6 +9,7 @@ import java.util.function.Function;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /** Helpers for futures. */
 final class Futures
@@ -36,12 +36,6 @@ final class Futures
         stage.whenCompleteAsync(next, executor);
     }
 
-    /** Unwraps a {@link CompletionException}. */
-    static Throwable causeOf(final Throwable ex)
-    {
-        return ex instanceof CompletionException && ex.getCause() != null ? ex.getCause() : ex;
-    }
-
     /** Whether the exception is a Synod failure with this reason. */
     static boolean hasReason(final Throwable ex, final Reason reason)
     {
@@ -51,7 +45,7 @@ final class Futures
     /** Returns the store's refusal, or null for any other exception. */
     static Refusal refusalOf(final Throwable ex)
     {
-        final Throwable cause = causeOf(ex);
+        final Throwable cause = Causes.unwrap(ex);
         return cause instanceof StoreException refused ? refused.refusal() : null;
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /** Renews a store client's leases. One command renews all that are due. */
 final class LeaseKeeper
@@ -115,7 +116,7 @@ final class LeaseKeeper
             }
             else
             {
-                next.completeExceptionally(Futures.causeOf(ex));
+                next.completeExceptionally(Causes.unwrap(ex));
             }
             synchronized (this)
             {
@@ -274,7 +275,7 @@ final class LeaseKeeper
     {
         final byte[] command = Request.of(Request.REVOKE, lease);
         return Futures.recover(log.submit(command, (revision, in) -> null),
-            ex -> Futures.causeOf(ex) instanceof UnknownOutcomeException ? revoke(lease) : null);
+            ex -> Causes.unwrap(ex) instanceof UnknownOutcomeException ? revoke(lease) : null);
     }
 
     void end(final HeldLease lease)

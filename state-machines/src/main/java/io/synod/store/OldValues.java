@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
+import io.synod.support.Causes;
 
 /** Fetches the previous values for changes whose response had no space for both the old and the new value. */
 final class OldValues
@@ -73,7 +74,7 @@ final class OldValues
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)
         {
-            oldest = ((StoreException)Futures.causeOf(ex)).revision();
+            oldest = ((StoreException)Causes.unwrap(ex)).revision();
             return CompletableFuture.completedFuture(new ReadPage(read.revision, List.of(), 0, null));
         }
         return Futures.refusalOf(ex) == Refusal.FUTURE_REVISION ? log.read(read, Consistency.LINEARIZABLE) : null;

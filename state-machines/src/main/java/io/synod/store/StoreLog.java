@@ -18,6 +18,7 @@ import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
+import io.synod.support.Causes;
 
 /** Sends requests to the store, and decodes the responses. */
 final class StoreLog
@@ -68,7 +69,7 @@ final class StoreLog
     {
         final CompletableFuture<T> result = read(bytes, answer, Refusal.ANSWER_TOO_LONG);
         return result.isDone() && !result.isCompletedExceptionally() ? result :
-            result.exceptionallyCompose(ex -> CompletableFuture.failedFuture(afterApplying(Futures.causeOf(ex))));
+            result.exceptionallyCompose(ex -> CompletableFuture.failedFuture(afterApplying(Causes.unwrap(ex))));
     }
 
     private static Throwable afterApplying(final Throwable cause)
@@ -99,7 +100,7 @@ final class StoreLog
     /** Whether nothing was sent, because the log has no capacity now or has only blocking methods. */
     private static boolean mustWait(final Throwable thrown)
     {
-        final Throwable cause = Futures.causeOf(thrown);
+        final Throwable cause = Causes.unwrap(thrown);
         return cause instanceof RejectedExecutionException || cause instanceof UnsupportedOperationException;
     }
 
@@ -122,7 +123,7 @@ final class StoreLog
     /** Without a state machine, a command gets no response and its outcome is unknown. A query reveals that cause. */
     private <T> CompletableFuture<T> explain(final Throwable thrown)
     {
-        if (!(Futures.causeOf(thrown) instanceof UnknownOutcomeException))
+        if (!(Causes.unwrap(thrown) instanceof UnknownOutcomeException))
         {
             return CompletableFuture.failedFuture(thrown);
         }
@@ -232,7 +233,7 @@ final class StoreLog
         return Futures.recover(query(query, Consistency.LOCAL, part), ex ->
             Futures.refusalOf(ex) == Refusal.COMPACTED ? query(query, Consistency.LINEARIZABLE, part) : null)
             .exceptionallyCompose(ex -> CompletableFuture.failedFuture(Futures.refusalOf(ex) == Refusal.COMPACTED ?
-                new StoreException(ifForgotten, lastRevision(), Futures.causeOf(ex).getMessage()) : ex))
+                new StoreException(ifForgotten, lastRevision(), Causes.unwrap(ex).getMessage()) : ex))
             .thenCompose(hasMore ->
                 hasMore ? complete(key, ifForgotten) : CompletableFuture.completedFuture(null));
     }

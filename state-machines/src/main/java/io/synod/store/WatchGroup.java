@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /**
  * Watches that share one sequence of queries. Each query starts at the lowest revision that any of them needs, and each
@@ -152,7 +153,7 @@ final class WatchGroup
         wasReplaced = isReplaced;
         if (ex != null)
         {
-            onFailure(Futures.causeOf(ex), isGone);
+            onFailure(Causes.unwrap(ex), isGone);
             return;
         }
         begun.addAll(page.changes());

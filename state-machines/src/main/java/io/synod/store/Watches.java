@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import io.synod.Consistency;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /**
  * The watches of a store. Watches that are caught up share their queries. A watch that starts in the past, or has a
@@ -82,7 +83,7 @@ final class Watches implements AutoCloseable
         removeEnded();
         if (ex != null)
         {
-            watch.end(Futures.causeOf(ex));
+            watch.end(Causes.unwrap(ex));
             return;
         }
         watch.startAt(status.revision() + 1);

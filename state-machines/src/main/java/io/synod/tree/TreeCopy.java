@@ -2,7 +2,6 @@
 package io.synod.tree;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +15,7 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.tree.TreeRequest.Position;
 
 /**
@@ -146,7 +146,7 @@ public final class TreeCopy implements AutoCloseable
         {
             if (!isClosed)
             {
-                next.accept(value, ex instanceof CompletionException && ex.getCause() != null ? ex.getCause() : ex);
+                next.accept(value, Causes.unwrap(ex));
             }
         }));
     }

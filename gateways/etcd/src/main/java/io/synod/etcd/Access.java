@@ -32,6 +32,7 @@ import io.synod.Consistency;
 import io.synod.store.Refusal;
 import io.synod.store.Store;
 import io.synod.store.StoreException;
+import io.synod.support.Causes;
 
 /**
  * Authenticates callers and looks up their permissions. While authentication is enabled, the users are read from the
@@ -280,7 +281,7 @@ final class Access implements ServerInterceptor
      */
     private static boolean isOfEarlierRelease(final Throwable ex)
     {
-        return (ex instanceof CompletionException ? ex.getCause() : ex) instanceof StoreException refused &&
+        return Causes.unwrap(ex) instanceof StoreException refused &&
             refused.refusal() == Refusal.MALFORMED && refused.revision() > 0;
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
 import io.grpc.Status;
@@ -11,6 +10,7 @@ import io.grpc.StatusRuntimeException;
 import io.synod.UnknownOutcomeException;
 import io.synod.store.Refusal;
 import io.synod.store.StoreException;
+import io.synod.support.Causes;
 
 /** etcd's errors. Clients identify them by status code and exact text. */
 enum EtcdError
@@ -70,18 +70,13 @@ enum EtcdError
     /** Returns why the store refused a request, or null if the exception is not a refusal. */
     static Refusal refusalOf(final Throwable ex)
     {
-        return causeOf(ex) instanceof StoreException refused ? refused.refusal() : null;
-    }
-
-    private static Throwable causeOf(final Throwable ex)
-    {
-        return ex instanceof CompletionException && ex.getCause() != null ? causeOf(ex.getCause()) : ex;
+        return Causes.unwrap(ex) instanceof StoreException refused ? refused.refusal() : null;
     }
 
     /** Translates an exception into the gRPC error for the client. */
     static Throwable of(final Throwable ex)
     {
-        final Throwable cause = causeOf(ex);
+        final Throwable cause = Causes.unwrap(ex);
         if (cause instanceof StatusRuntimeException || cause instanceof StatusException)
         {
             return cause;

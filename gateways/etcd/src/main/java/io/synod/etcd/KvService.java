@@ -3,7 +3,6 @@ package io.synod.etcd;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.CompactionResponse;
@@ -27,6 +26,7 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.store.Txn;
 import io.synod.store.TxnResult;
+import io.synod.support.Causes;
 
 /** etcd's KV service: ranges, puts, deletions, transactions and compaction. */
 final class KvService extends KVGrpc.KVImplBase
@@ -177,7 +177,7 @@ final class KvService extends KVGrpc.KVImplBase
     /** Returns the exception if the store refused because the response would be too long, otherwise null. */
     private static StoreException tooLong(final Throwable ex)
     {
-        final Throwable cause = ex instanceof CompletionException ? ex.getCause() : ex;
+        final Throwable cause = Causes.unwrap(ex);
         return cause instanceof StoreException refused && refused.refusal() == Refusal.ANSWER_TOO_LONG ? refused : null;
     }
 

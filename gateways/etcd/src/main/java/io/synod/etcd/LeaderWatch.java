@@ -2,7 +2,6 @@
 package io.synod.etcd;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -11,6 +10,7 @@ import io.synod.Consistency;
 import io.synod.store.Store;
 import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
+import io.synod.support.Causes;
 
 /**
  * Handles the loss of the leader, as when the gateway's member is isolated. Terminates waiting calls, so that clients
@@ -83,8 +83,7 @@ final class LeaderWatch
 
     private static boolean isTimeout(final Throwable ex)
     {
-        return ex instanceof TimeoutException ||
-            ex instanceof CompletionException && ex.getCause() instanceof TimeoutException;
+        return Causes.unwrap(ex) instanceof TimeoutException;
     }
 
     private CompletableFuture<StoreCapacity> nearestCapacity()

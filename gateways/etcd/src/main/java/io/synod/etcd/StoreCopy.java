@@ -32,6 +32,7 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.store.StoreStatus;
 import io.synod.store.Watch;
+import io.synod.support.Causes;
 
 /**
  * Copies a store and its history into a snapshot file while clients keep writing. A watch delivers all changes since
@@ -206,8 +207,7 @@ record StoreCopy(Store store, Access access)
         }
         catch (final ExecutionException ex)
         {
-            final Throwable cause = ex.getCause() instanceof CompletionException ? ex.getCause().getCause() :
-                ex.getCause();
+            final Throwable cause = Causes.unwrap(ex.getCause());
             if (cause instanceof UncheckedIOException broken)
             {
                 throw broken.getCause();

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +17,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 
 import io.synod.jdbc.JdbcSink;
+import io.synod.support.Causes;
 
 /**
  * Watches the {@link JdbcSink} beans, and closes them before the data source and the client. A sink cannot be
@@ -120,7 +120,7 @@ final class Sinks
             return sink.obstacle().map(ex -> "retrying: " + ex).orElse("running");
         }
         return Optional.ofNullable(sink.completion().handle((done, ex) -> ex).join())
-            .map(ex -> FAILED + (ex instanceof CompletionException ? ex.getCause() : ex)).orElse("closed");
+            .map(ex -> FAILED + Causes.unwrap(ex)).orElse("closed");
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.synod.client.futures;
 
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import io.synod.client.aeron.WaitCause;
+import io.synod.support.Causes;
 
 /**
  * The future of a command's sequence or answer. It completes in two stages. The polling thread wakes waiting threads
@@ -129,8 +129,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         {
             throw new IllegalStateException("the command has not failed: " + outcome);
         }
-        final Throwable reason = failure();
-        return reason instanceof CompletionException && reason.getCause() != null ? reason.getCause() : reason;
+        return Causes.unwrap(failure());
     }
 
     @Override

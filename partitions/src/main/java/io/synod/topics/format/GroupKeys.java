@@ -4,7 +4,6 @@ package io.synod.topics.format;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.regex.Pattern;
 
 import io.synod.LogPosition;
 import io.synod.SynodException;
@@ -14,6 +13,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Txn;
+import io.synod.support.Names;
 
 /**
  * The keys of one consumer group, in the store of its topic.
@@ -38,7 +38,6 @@ public record GroupKeys(String group)
 
     private static final String AHEAD = "+";
     private static final String FOLLOWS_GROWTH = "+";
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
     /** Throws {@link IllegalArgumentException} for an invalid name. */
     public GroupKeys
@@ -52,7 +51,7 @@ public record GroupKeys(String group)
 
     public static boolean isName(final String name)
     {
-        return NAME.matcher(name).matches();
+        return Names.isWord(name);
     }
 
     public KeyRange offsets()

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.support.Names;
 
 /**
  * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}.
@@ -34,14 +35,13 @@ public record TopicLogs(String topic)
     private static final String GROUPS = "/groups";
     private static final String FIRST = "/0";
     private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - GROUPS.length();
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*(/[A-Za-z0-9][\\w.-]*)*");
     private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,3}");
 
     /** Throws {@link IllegalArgumentException} for an invalid name. */
     public TopicLogs
     {
         Objects.requireNonNull(topic, "the name of a topic must not be null");
-        if (topic.length() > MAX_NAME_LENGTH || !NAME.matcher(topic).matches())
+        if (!Names.isPath(topic, MAX_NAME_LENGTH))
         {
             throw new IllegalArgumentException("the name of a topic must be 1 to " + MAX_NAME_LENGTH + " ASCII " +
                 "letters, digits, '.', '_', '-' or '/', and each part between slashes must start with a letter " +

@@ -16,6 +16,7 @@ import java.util.function.BooleanSupplier;
 import io.synod.messaging.ConsistentCut;
 import io.synod.messaging.Messaging;
 import io.synod.node.FutureLog;
+import io.synod.support.Causes;
 
 /**
  * The sequences at which a restore ends the logs of a backup.
@@ -49,7 +50,7 @@ record BackupCut(Map<Integer, Long> ends, String failure)
         catch (final ExecutionException ex)
         {
             SourceSurvey.refuseIfFatal(ex);
-            return new BackupCut(Map.of(), SourceSurvey.causeOf(ex).getMessage());
+            return new BackupCut(Map.of(), Causes.unwrapAll(ex).getMessage());
         }
         finally
         {

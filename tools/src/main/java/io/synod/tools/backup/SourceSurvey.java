@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +18,7 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
+import io.synod.support.Causes;
 import io.synod.transport.client.MemberStatus;
 
 /**
@@ -49,7 +48,7 @@ final class SourceSurvey
     /** Throws the failures that no other log or member would avoid: a missing right, or a replaced cluster. */
     static void refuseIfFatal(final Throwable failure) throws IOException
     {
-        final Throwable cause = causeOf(failure);
+        final Throwable cause = Causes.unwrapAll(failure);
         if (cause instanceof ConfigException mistake)
         {
             throw mistake;
@@ -59,12 +58,6 @@ final class SourceSurvey
         {
             throw new IOException(cause.getMessage(), cause);
         }
-    }
-
-    static Throwable causeOf(final Throwable failure)
-    {
-        final boolean isWrapper = failure instanceof CompletionException || failure instanceof ExecutionException;
-        return isWrapper ? causeOf(failure.getCause()) : failure;
     }
 
     void refuseIfStopped() throws IOException
@@ -101,7 +94,7 @@ final class SourceSurvey
             places.acquire();
             final CompletableFuture<?> unused = probe(log, stateOf(log)).whenComplete((state, failure) ->
             {
-                states.put(log.id(), failure == null ? state : SourceState.failed(causeOf(failure)));
+                states.put(log.id(), failure == null ? state : SourceState.failed(Causes.unwrapAll(failure)));
                 places.release();
             });
         }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 import io.synod.MachineKind;
@@ -17,6 +16,7 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.simulation.Simulation;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
+import io.synod.support.Causes;
 import io.synod.transactions.AsyncTransaction;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.StorePartition;
@@ -84,7 +84,7 @@ final class SimulatedStore
     /** Finds out what a transaction's failure means. Any failure that the store does not explain fails the run. */
     static CompletableFuture<TransactionOutcome> outcomeOf(final PartitionedStore store, final Throwable thrown)
     {
-        final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        final Throwable cause = Causes.unwrap(thrown);
         if (cause instanceof UnknownTransactionException unknown)
         {
             return store.outcome(unknown.transactionId()).exceptionallyCompose(failure ->

@@ -13,6 +13,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.simulation.LogsHost;
+import io.synod.support.Causes;
 
 /** Loops of simulated programs, which must not block. */
 final class Loops
@@ -65,7 +66,7 @@ final class Loops
     {
         return request.handle((result, thrown) ->
         {
-            final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+            final Throwable cause = Causes.unwrap(thrown);
             final Reason reason = SynodException.failureOf(cause).map(SynodFailure::reason).orElse(null);
             if (cause != null && !(cause instanceof RejectedExecutionException) && reason != Reason.UNKNOWN_OUTCOME &&
                 reason != Reason.RESULT_LOST && (reason == null || !reason.isTransient()))

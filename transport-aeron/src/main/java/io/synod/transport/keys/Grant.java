@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.synod.protocol.ConfigException;
+import io.synod.support.Names;
 import io.synod.transport.keys.Party.Right;
 
 /**
@@ -35,8 +36,6 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
     private static final int MAX_LOG_LENGTH = 200;
     private static final int MAX_TOPIC_LENGTH = MAX_LOG_LENGTH - GROUPS.length();
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]*");
-    private static final Pattern TOPIC = Pattern.compile("[A-Za-z0-9][\\w.-]*(/[A-Za-z0-9][\\w.-]*)*");
-    private static final Pattern GROUP = Pattern.compile("[A-Za-z0-9][\\w.-]{0,63}");
     private static final Pattern TOPIC_LOG = Pattern.compile("(.+)/([0-9]+|groups)");
 
     /** The logs that a grant applies to. */
@@ -90,11 +89,11 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
 
     private static Grant ofTopic(final String text, final Right right, final String topic, final String group)
     {
-        if (topic.length() > MAX_TOPIC_LENGTH || !TOPIC.matcher(topic).matches())
+        if (!Names.isPath(topic, MAX_TOPIC_LENGTH))
         {
             throw wrong(text, "must name one topic, without a trailing '/' or a wildcard");
         }
-        if (group != null && (right == Right.APPEND || !GROUP.matcher(group).matches()))
+        if (group != null && (right == Right.APPEND || !Names.isWord(group)))
         {
             throw wrong(text, right == Right.APPEND ? "cannot have a group: use produce=" + topic :
                 "must name one group: 1 to 64 letters, digits, '.', '_' and '-', beginning with a letter or digit");
