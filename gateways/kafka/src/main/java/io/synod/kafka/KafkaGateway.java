@@ -2,15 +2,22 @@
 package io.synod.kafka;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 
 import io.synod.NamedLogs;
+import io.synod.connections.CurrentTls;
+import io.synod.kafka.admin.ConfigsApi;
+import io.synod.kafka.admin.LogDirsApi;
+import io.synod.kafka.admin.TopicPolicy;
+import io.synod.kafka.admin.TopicsApi;
 import io.synod.kafka.cluster.Broker;
 import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.Leaders;
@@ -22,9 +29,11 @@ import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.records.FetchApi;
 import io.synod.kafka.records.ListOffsetsApi;
 import io.synod.kafka.records.ProduceApi;
+import io.synod.kafka.security.Authenticator;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.topics.Topics;
+import io.synod.transport.keys.Keys;
 
 /**
  * Serves Kafka clients from a member that runs with {@code namedLogs=true}. To them it is the broker with the member's
@@ -46,20 +55,32 @@ public final class KafkaGateway implements AutoCloseable
     {
         final NamedLogs logs = node.logs();
         final MemoryBudget responseMemory = new MemoryBudget();
-        server = new KafkaServer(config.address(), config.maxConnections(), apis, responseMemory);
+        final CurrentTls tls = config.tls().map(files -> new CurrentTls(files, UnaryOperator.identity())).orElse(null);
+        final Authenticator authenticator = new Authenticator(node::currentKeys, config.anonymousGrants());
+        server = new KafkaServer(
+            config.address(), config.maxConnections(), apis, responseMemory, tls, authenticator::onConnect);
         try
         {
+            own(authenticator).addTo(apis);
+            parts.push(node.addMetrics(server.traffic()::visit)::run);
             brokers = own(new Brokers(logs, brokerOf(node, config, server.port())));
             final Leaders leaders = new Leaders(node, brokers);
             final TopicCache topics = new TopicCache(logs);
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
                 name -> Topics.on(logs).create(name, config.defaultPartitions()) : null).addTo(apis);
-            own(new ProduceApi(topics, leaders, node.config().limits().maxCommandLength(), config.producerExpiry()))
+            final int maxRecordBytes = node.config().limits().maxCommandLength();
+            own(new ProduceApi(topics, leaders, maxRecordBytes, config.producerExpiry(), server.traffic()))
                 .addTo(apis);
             own(new FetchApi(topics, leaders, responseMemory)).addTo(apis);
             own(new ListOffsetsApi(logs, topics, leaders)).addTo(apis);
+            final TopicPolicy policy = new TopicPolicy(
+                config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);
+            new TopicsApi(node, brokers, topics, policy).addTo(apis);
+            new ConfigsApi(node, brokers, topics, policy).addTo(apis);
+            new LogDirsApi(node, topics).addTo(apis);
             brokers.start();
             server.start();
+            warnIfExposed(node, config);
         }
         catch (final RuntimeException | Error ex)
         {
@@ -72,7 +93,7 @@ public final class KafkaGateway implements AutoCloseable
      * Starts a gateway. It does not wait for the cluster: clients that connect early wait instead.
      *
      * @throws IOException     if the address cannot be bound.
-     * @throws ConfigException if the member does not host named logs.
+     * @throws ConfigException if the member does not host named logs, or the TLS files cannot be used.
      */
     public static KafkaGateway start(final SynodNode node, final KafkaGatewayConfig config) throws IOException
     {
@@ -88,6 +109,17 @@ public final class KafkaGateway implements AutoCloseable
     {
         parts.push(part);
         return part;
+    }
+
+    private static void warnIfExposed(final SynodNode node, final KafkaGatewayConfig config)
+    {
+        final boolean isOpen = config.anonymousGrants() == null && node.currentKeys().map(Keys::isOpen).orElse(true);
+        if (!config.address().getAddress().isLoopbackAddress() && (isOpen || config.tls().isEmpty()))
+        {
+            System.getLogger("io.synod").log(Level.WARNING, "member " + node.config().memberId() + ": " + (isOpen ?
+                "the Kafka gateway does not authenticate its clients, so each can read and delete every topic" :
+                "the Kafka gateway does not use TLS, so its records and PLAIN passwords are not encrypted"));
+        }
     }
 
     private static Broker brokerOf(final SynodNode node, final KafkaGatewayConfig config, final int port)

@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
+import io.synod.connections.PemFiles;
 import io.synod.protocol.ConfigException;
 import io.synod.topics.Topics;
+import io.synod.transport.keys.Grants;
 
 /** The options of a {@link KafkaGateway}. Instances are immutable. */
 public final class KafkaGatewayConfig
@@ -22,6 +24,9 @@ public final class KafkaGatewayConfig
     private int defaultPartitions = 1;
     private int maxConnections = 4096;
     private Duration producerExpiry = Duration.ofDays(1);
+    private boolean acceptsCompacted;
+    private PemFiles tls;
+    private Grants anonymousGrants;
 
     private KafkaGatewayConfig(final InetSocketAddress address)
     {
@@ -46,6 +51,9 @@ public final class KafkaGatewayConfig
         copy.defaultPartitions = defaultPartitions;
         copy.maxConnections = maxConnections;
         copy.producerExpiry = producerExpiry;
+        copy.acceptsCompacted = acceptsCompacted;
+        copy.tls = tls;
+        copy.anonymousGrants = anonymousGrants;
         change.accept(copy);
         return copy;
     }
@@ -99,6 +107,52 @@ public final class KafkaGatewayConfig
         check(expiry != null && expiry.toSeconds() >= 1 && expiry.compareTo(MAX_PRODUCER_EXPIRY) <= 0,
             "the expiry of producers is " + expiry + ", must be from 1 second to 366 days");
         return with(copy -> copy.producerExpiry = expiry);
+    }
+
+    /**
+     * Sets whether a topic may have {@code cleanup.policy=compact}. Synod does not compact, so such a topic keeps the
+     * records that Kafka would delete. The default is false: the config is rejected.
+     */
+    public KafkaGatewayConfig withAcceptCompacted(final boolean isAccepted)
+    {
+        return with(copy -> copy.acceptsCompacted = isAccepted);
+    }
+
+    /** Enables TLS. Changed files are used from the next connection on. */
+    public KafkaGatewayConfig withTls(final PemFiles files)
+    {
+        Objects.requireNonNull(files, "files must not be null");
+        return with(copy -> copy.tls = files);
+    }
+
+    /**
+     * Sets what clients may do without authenticating. By default they may do nothing if the member has a key file,
+     * and otherwise everything.
+     *
+     * @param grants separated by spaces, as in {@code "produce=clicks consume=news:readers"}.
+     */
+    public KafkaGatewayConfig withAnonymousGrants(final String grants)
+    {
+        final Grants parsed = Grants.parse(Objects.requireNonNull(grants, "grants must not be null"));
+        return with(copy -> copy.anonymousGrants = parsed);
+    }
+
+    /** See {@link #withAcceptCompacted}. */
+    public boolean acceptsCompacted()
+    {
+        return acceptsCompacted;
+    }
+
+    /** See {@link #withTls}. */
+    public Optional<PemFiles> tls()
+    {
+        return Optional.ofNullable(tls);
+    }
+
+    /** Null unless they were set. */
+    Grants anonymousGrants()
+    {
+        return anonymousGrants;
     }
 
     /** Returns where the gateway listens. */

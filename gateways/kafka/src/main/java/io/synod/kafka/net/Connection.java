@@ -3,6 +3,7 @@ package io.synod.kafka.net;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Session;
+import io.synod.kafka.protocol.Traffic;
 
 /**
  * Runs the requests of one client, and sends the responses in the same order. It stops reading while the client is
@@ -36,6 +38,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final Channel channel;
     private final Session session;
     private final Apis apis;
+    private final Traffic traffic;
     private final MemoryBudget requestMemory;
     private final MemoryBudget responseMemory;
     private final long stallNs;
@@ -53,11 +56,13 @@ final class Connection extends ChannelInboundHandlerAdapter
     private boolean hasFailed;
 
     Connection(
-        final Channel channel, final Session session, final Apis apis, final MemoryBudget requestMemory,
-        final MemoryBudget responseMemory, final Duration stallLimit)
+        final Channel channel, final Apis apis, final MemoryBudget requestMemory, final MemoryBudget responseMemory,
+        final Duration stallLimit, final Traffic traffic)
     {
         this.channel = channel;
-        this.session = session;
+        this.traffic = traffic;
+        session = new Session((InetSocketAddress)channel.remoteAddress(),
+            reason -> channel.eventLoop().execute(() -> fail(Level.WARNING, reason)));
         this.apis = apis;
         this.requestMemory = requestMemory;
         this.responseMemory = responseMemory;
@@ -65,6 +70,11 @@ final class Connection extends ChannelInboundHandlerAdapter
         frames = new FrameReader(requestMemory);
         watchdog = channel.eventLoop()
             .scheduleWithFixedDelay(this::checkProgress, stallNs / 4, stallNs / 4, TimeUnit.NANOSECONDS);
+    }
+
+    Session session()
+    {
+        return session;
     }
 
     @Override
@@ -173,12 +183,12 @@ final class Connection extends ChannelInboundHandlerAdapter
 
     private boolean startNext()
     {
-        final ByteBuffer frame = hasFailed ? null : frames.peek(inFlight.isEmpty());
+        final ByteBuffer frame = hasFailed ? null : frames.peek(inFlight.isEmpty(), session.isAdmitted());
         if (frame == null || (channel.isActive() && !channel.isWritable()))
         {
             return false;
         }
-        final Exchange exchange = new Exchange(apis, frame);
+        final Exchange exchange = new Exchange(apis, frame, session.sendsBareTokens(), traffic);
         if (!inFlight.isEmpty() &&
             !(exchange.mayOverlap() && inFlight.peek().mayOverlap() && inFlight.size() < MAX_IN_FLIGHT))
         {
@@ -240,6 +250,10 @@ final class Connection extends ChannelInboundHandlerAdapter
         if (!hasFailed)
         {
             hasFailed = true;
+            if (level == Level.WARNING)
+            {
+                traffic.onDrop();
+            }
             frames.discard();
             System.getLogger("io.synod").log(level, () -> "the Kafka gateway closes the connection from " +
                 session.remote() + ": " + cause.replaceAll("\\p{Cntrl}", "?"));

@@ -3,6 +3,7 @@ package io.synod.kafka.net;
 
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -10,6 +11,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -23,21 +26,33 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.protocol.Session;
+import io.synod.kafka.protocol.Traffic;
 
 /** One request of a connection, from parsing to its serialized response. */
 final class Exchange
 {
+    private static final Set<ApiKeys> BEFORE_AUTHENTICATION =
+        Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
+
     private final Apis.Api api;
+    private final boolean isBareToken;
+    private final Traffic traffic;
     private final int correlationId;
     private final int requestLength;
     private short version;
     private CompletableFuture<? extends ApiMessage> response;
 
-    /** Reads the header. Throws {@link InvalidRequestException} if the request or its version is not served. */
-    Exchange(final Apis apis, final ByteBuffer frame)
+    /**
+     * Reads the header. Throws {@link InvalidRequestException} if the request or its version is not served.
+     *
+     * @param isBareToken whether the frame has no header, but only the token of a SaslAuthenticate request.
+     */
+    Exchange(final Apis apis, final ByteBuffer frame, final boolean isBareToken, final Traffic traffic)
     {
-        api = apis.find(frame.getShort(0));
-        version = frame.getShort(Short.BYTES);
+        this.isBareToken = isBareToken;
+        this.traffic = traffic;
+        api = apis.find(isBareToken ? ApiKeys.SASL_AUTHENTICATE.id : frame.getShort(0));
+        version = isBareToken ? 0 : frame.getShort(Short.BYTES);
         correlationId = frame.getInt(2 * Short.BYTES);
         requestLength = frame.remaining();
         if (api == null || (!api.serves(version) && api.key() != ApiKeys.API_VERSIONS))
@@ -66,6 +81,21 @@ final class Exchange
      */
     CompletableFuture<?> start(final ByteBuffer frame, final Session session)
     {
+        if (!session.isAdmitted() && !BEFORE_AUTHENTICATION.contains(api.key()))
+        {
+            throw new InvalidRequestException("it has sent " + api.key().name + " without authenticating: give it " +
+                "the properties that 'synod keys sasl' prints");
+        }
+        traffic.onRequest(api.key(), requestLength);
+        if (isBareToken)
+        {
+            final byte[] token = new byte[requestLength];
+            frame.get(token);
+            // Such a client learns of a failure only because its connection is closed.
+            response = api.handler().handle(
+                new Request<>(new SaslAuthenticateRequestData().setAuthBytes(token), version, "", session));
+            return response;
+        }
         if (!api.serves(version))
         {
             version = 0;
@@ -105,8 +135,14 @@ final class Exchange
         {
             return null;
         }
-        final ByteBuffer bytes = RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(correlationId),
+        final ByteBuffer bytes = isBareToken ? ByteBuffer.wrap(((SaslAuthenticateResponseData)body).authBytes()) :
+            RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(correlationId),
             api.key().responseHeaderVersion(version), body, version);
+        traffic.onResponse(api.key(), bytes.remaining());
+        if (!isBareToken)
+        {
+            ResponseCounts.add(traffic, api.key(), version, body, bytes);
+        }
         return Unpooled.wrappedBuffer(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.remaining()), bytes);
     }
 }

@@ -42,13 +42,14 @@ final class FrameReader
     /**
      * Returns the next request without removing it, or null if it is incomplete.
      *
-     * @param isIdle whether the connection has no request in flight.
+     * @param isIdle     whether the connection has no request in flight.
+     * @param isAdmitted false until the client has authenticated, so that it cannot take the memory of others.
      * @throws InvalidRequestException if the request announces an illegal length.
      */
-    ByteBuffer peek(final boolean isIdle)
+    ByteBuffer peek(final boolean isIdle, final boolean isAdmitted)
     {
         lacksMemory = false;
-        if (frame == null && !begin(isIdle))
+        if (frame == null && !begin(isIdle, isAdmitted))
         {
             return null;
         }
@@ -56,7 +57,7 @@ final class FrameReader
         return frame.hasRemaining() ? null : frame.duplicate().flip();
     }
 
-    private boolean begin(final boolean isIdle)
+    private boolean begin(final boolean isIdle, final boolean isAdmitted)
     {
         if (input.readableBytes() < Integer.BYTES + Short.BYTES)
         {
@@ -64,11 +65,11 @@ final class FrameReader
         }
         final int length = input.getInt(input.readerIndex());
         final boolean isProduce = input.getShort(input.readerIndex() + Integer.BYTES) == ApiKeys.PRODUCE.id;
-        final int limit = isProduce ? MAX_PRODUCE_LENGTH : MAX_OTHER_LENGTH;
+        final int limit = !isAdmitted ? SMALL_LENGTH : isProduce ? MAX_PRODUCE_LENGTH : MAX_OTHER_LENGTH;
         if (length < MIN_LENGTH || length > limit)
         {
             throw new InvalidRequestException("a request has " + length + " bytes, and the limit is " + limit +
-                ". Check that the client speaks Kafka's protocol, and agrees with the gateway on TLS");
+                ". Check that the client speaks Kafka's protocol, and agrees with the gateway on TLS and SASL");
         }
         if (isIdle && length <= SMALL_LENGTH)
         {

@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -14,12 +16,13 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.ssl.SslContext;
 
 import io.synod.connections.ConnectionThreads;
-import io.synod.kafka.protocol.Access;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Session;
+import io.synod.kafka.protocol.Traffic;
 
 /** Accepts the connections of Kafka clients. */
 public final class KafkaServer implements AutoCloseable
@@ -31,6 +34,9 @@ public final class KafkaServer implements AutoCloseable
     private final MemoryBudget requestMemory = new MemoryBudget();
     private final MemoryBudget responseMemory;
     private final Apis apis;
+    private final Supplier<SslContext> tls;
+    private final Consumer<Session> onConnect;
+    private final Traffic traffic = new Traffic();
     private final int maxConnections;
     private final Channel listener;
     private volatile Duration stallLimit = Duration.ofSeconds(20);
@@ -39,12 +45,16 @@ public final class KafkaServer implements AutoCloseable
      * Binds the address, but accepts no connection before {@link #start}.
      *
      * @param responseMemory is charged for responses that clients have not read yet.
+     * @param tls            returns the context for a new connection; null for plain text.
+     * @param onConnect      gives a new connection its rights, before its first request.
      * @throws IOException if the address cannot be bound.
      */
     public KafkaServer(
-        final InetSocketAddress address, final int maxConnections, final Apis apis, final MemoryBudget responseMemory)
-        throws IOException
+        final InetSocketAddress address, final int maxConnections, final Apis apis, final MemoryBudget responseMemory,
+        final Supplier<SslContext> tls, final Consumer<Session> onConnect) throws IOException
     {
+        this.tls = tls;
+        this.onConnect = onConnect;
         this.apis = apis;
         this.maxConnections = maxConnections;
         this.responseMemory = responseMemory;
@@ -75,6 +85,11 @@ public final class KafkaServer implements AutoCloseable
         stallLimit = limit;
     }
 
+    public Traffic traffic()
+    {
+        return traffic;
+    }
+
     /** Begins to accept connections. */
     public void start()
     {
@@ -96,13 +111,21 @@ public final class KafkaServer implements AutoCloseable
             // The group also has the listener.
             if (channels.size() > maxConnections)
             {
+                traffic.onDrop();
                 final Future<?> unused = channel.close();
                 return;
             }
             channels.add(channel);
-            final Session session = new Session((InetSocketAddress)channel.remoteAddress(), Access.ALL);
-            channel.pipeline().addLast(
-                new Connection(channel, session, apis, requestMemory, responseMemory, stallLimit));
+            traffic.onConnect();
+            channel.closeFuture().addListener(closed -> traffic.onDisconnect());
+            if (tls != null)
+            {
+                channel.pipeline().addLast(tls.get().newHandler(channel.alloc()));
+            }
+            final Connection connection =
+                new Connection(channel, apis, requestMemory, responseMemory, stallLimit, traffic);
+            onConnect.accept(connection.session());
+            channel.pipeline().addLast(connection);
         }
     }
 }

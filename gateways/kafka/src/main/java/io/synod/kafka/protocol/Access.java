@@ -6,44 +6,10 @@ package io.synod.kafka.protocol;
 public interface Access
 {
     /** For clusters without credentials. */
-    Access ALL = new Access()
-    {
-        @Override
-        public boolean mayProduce(final String topic)
-        {
-            return true;
-        }
+    Access ALL = new Uniform(true);
 
-        @Override
-        public boolean mayConsume(final String topic)
-        {
-            return true;
-        }
-
-        @Override
-        public boolean mayConsume(final String topic, final String group)
-        {
-            return true;
-        }
-
-        @Override
-        public boolean mayDescribe(final String topic)
-        {
-            return true;
-        }
-
-        @Override
-        public boolean mayAdminister(final String topic)
-        {
-            return true;
-        }
-
-        @Override
-        public boolean mayUseGroup(final String group)
-        {
-            return true;
-        }
-    };
+    /** For clients that have yet to authenticate. */
+    Access NONE = new Uniform(false);
 
     boolean mayProduce(String topic);
 
@@ -61,4 +27,44 @@ public interface Access
 
     /** Whether the client may join, describe and delete the group. */
     boolean mayUseGroup(String group);
+
+    /** Gives the same answer to every question. */
+    record Uniform(boolean isAllowed) implements Access
+    {
+        @Override
+        public boolean mayProduce(final String topic)
+        {
+            return isAllowed;
+        }
+
+        @Override
+        public boolean mayConsume(final String topic)
+        {
+            return isAllowed;
+        }
+
+        @Override
+        public boolean mayConsume(final String topic, final String group)
+        {
+            return isAllowed;
+        }
+
+        @Override
+        public boolean mayDescribe(final String topic)
+        {
+            return isAllowed;
+        }
+
+        @Override
+        public boolean mayAdminister(final String topic)
+        {
+            return isAllowed;
+        }
+
+        @Override
+        public boolean mayUseGroup(final String group)
+        {
+            return isAllowed;
+        }
+    }
 }

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One client connection, as request handlers see it. Thread-safe. */
@@ -13,12 +14,15 @@ public final class Session
     private final InetSocketAddress remote;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
-    private volatile Access access;
+    private final Consumer<String> closer;
+    private volatile Access access = Access.NONE;
+    private volatile boolean sendsBareTokens;
 
-    public Session(final InetSocketAddress remote, final Access access)
+    /** {@code closer} closes the connection, and logs the reason that it is given. */
+    public Session(final InetSocketAddress remote, final Consumer<String> closer)
     {
         this.remote = remote;
-        this.access = access;
+        this.closer = closer;
     }
 
     public InetSocketAddress remote()
@@ -34,6 +38,30 @@ public final class Session
     public void access(final Access authenticated)
     {
         access = authenticated;
+    }
+
+    /** Whether requests other than ApiVersions and those of SASL are served. */
+    public boolean isAdmitted()
+    {
+        return !Access.NONE.equals(access);
+    }
+
+    /** Whether the next frames are SASL tokens without a request header, as after version 0 of SaslHandshake. */
+    public boolean sendsBareTokens()
+    {
+        return sendsBareTokens;
+    }
+
+    public void sendsBareTokens(final boolean isBare)
+    {
+        sendsBareTokens = isBare;
+    }
+
+    /** Takes all rights away, and closes the connection. The reason continues a log line about the client. */
+    public void abort(final String reason)
+    {
+        access = Access.NONE;
+        closer.accept(reason);
     }
 
     /** Completes when the connection has closed. Its callbacks stay in memory until then. */

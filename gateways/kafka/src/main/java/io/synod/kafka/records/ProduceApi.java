@@ -35,6 +35,7 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Request;
+import io.synod.kafka.protocol.Traffic;
 import io.synod.logs.LocalReplica;
 import io.synod.messaging.AtomicAppender;
 
@@ -67,14 +68,17 @@ public final class ProduceApi implements AutoCloseable
 
     private final TopicCache topics;
     private final Leaders leaders;
+    private final Traffic traffic;
     private final BatchParser parser;
     private final BatchWriters writers;
     private final MemoryBudget memory = new MemoryBudget();
     private final SecureRandom random = new SecureRandom();
 
     public ProduceApi(
-        final TopicCache topics, final Leaders leaders, final int maxCommandLength, final Duration producerExpiry)
+        final TopicCache topics, final Leaders leaders, final int maxCommandLength, final Duration producerExpiry,
+        final Traffic traffic)
     {
+        this.traffic = traffic;
         this.topics = topics;
         this.leaders = leaders;
         parser = new BatchParser(maxCommandLength);
@@ -189,8 +193,14 @@ public final class ProduceApi implements AutoCloseable
         final Batch batch = parser.parse(part.data.records(), request.version(), System.currentTimeMillis());
         final long heapBytes = batch.heapBytes();
         memory.take(heapBytes);
-        return Futures.attempt(() -> writers.write(partition, batch))
-            .whenComplete((offset, ex) -> memory.release(heapBytes));
+        return Futures.attempt(() -> writers.write(partition, batch)).whenComplete((offset, ex) ->
+        {
+            memory.release(heapBytes);
+            if (ex == null)
+            {
+                batch.entries().forEach(entry -> traffic.onProduced(entry.size()));
+            }
+        });
     }
 
     private ProduceResponseData responseOf(final List<Part> parts, final Pipeline pipeline)

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.kafka.KafkaCluster;
 import io.synod.kafka.RawKafka;
+import io.synod.kafka.protocol.Access;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 
@@ -44,7 +45,8 @@ class SlowClientTest
                 new MetadataResponseData().setClusterId("x".repeat(RESPONSE_LENGTH)));
         });
         final KafkaServer server = new KafkaServer(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), maxConnections, apis, responses);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), maxConnections, apis, responses, null,
+            session -> session.access(Access.ALL));
         server.stallLimit(Duration.ofMillis(400));
         server.start();
         return server;

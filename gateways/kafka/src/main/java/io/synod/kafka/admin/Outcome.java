@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.admin;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.NamedLogs;
+import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.KafkaErrors;
+
+/**
+ * The result for one topic or resource of a request. Each succeeds or fails independently.
+ *
+ * @param value   null after an error.
+ * @param message null after success.
+ */
+record Outcome<I, V>(I item, V value, short errorCode, String message)
+{
+    /** For requests without a timeout, or with one that asks not to wait: a client could not use the topic yet. */
+    static final int DEFAULT_TIMEOUT_MS = 25_000;
+
+    private static final int MAX_ITEMS = NamedLogs.MAX_LOGS;
+    /** Messages quote the client's text, and a string on the wire has less than 32 KiB. */
+    private static final int MAX_MESSAGE_LENGTH = 1000;
+
+    /** Runs an action for each item. As in Kafka, items with the same key get one error, and the action is not run. */
+    static <I, V> CompletableFuture<List<Outcome<I, V>>> ofEach(
+        final Collection<I> items,
+        final Function<I, ?> key,
+        final int timeoutMs,
+        final Function<I, CompletableFuture<V>> action)
+    {
+        if (items.size() > MAX_ITEMS)
+        {
+            throw Errors.INVALID_REQUEST.exception("a request can name at most " + MAX_ITEMS + " topics");
+        }
+        final Map<?, List<I>> byKey =
+            items.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
+        return Futures.all(byKey.values().stream().map(same -> Futures.attempt(() -> action.apply(onlyOne(same)))
+            .copy().orTimeout(timeoutMs > 0 ? timeoutMs : DEFAULT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .handle((value, failure) -> of(same.get(0), value, failure))).toList());
+    }
+
+    private static <I> I onlyOne(final List<I> same)
+    {
+        if (same.size() > 1)
+        {
+            throw Errors.INVALID_REQUEST.exception("the request has this name more than once");
+        }
+        return same.get(0);
+    }
+
+    private static <I, V> Outcome<I, V> of(final I item, final V value, final Throwable failure)
+    {
+        final Errors error = KafkaErrors.of(failure);
+        // Any gateway can administer, so there is no other leader for the client to find.
+        final boolean isTransient = error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.LEADER_NOT_AVAILABLE;
+        final String message = KafkaErrors.messageOf(failure);
+        return new Outcome<>(item, value, (isTransient ? Errors.REQUEST_TIMED_OUT : error).code(),
+            message == null ? null : message.substring(0, Math.min(message.length(), MAX_MESSAGE_LENGTH)));
+    }
+}

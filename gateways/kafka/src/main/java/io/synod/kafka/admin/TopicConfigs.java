@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.admin;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.LogOptions;
+import io.synod.messaging.TargetRetention;
+import io.synod.topics.format.TopicLogs;
+
+import static io.synod.kafka.admin.TopicConfig.CLEANUP_POLICY;
+import static io.synod.kafka.admin.TopicConfig.RETENTION_BYTES;
+import static io.synod.kafka.admin.TopicConfig.RETENTION_MS;
+
+/**
+ * The configs that are set on one topic, and their translation from and to its {@link LogOptions}. The retention is
+ * read from the options themselves, so Kafka's tools show what {@code synod topic alter} has set. Other configs are
+ * only stored with the topic, because tools check that they read back what they have written.
+ */
+final class TopicConfigs
+{
+    /**
+     * Kafka keeps at least {@code retention.bytes}, whereas a log at its cap has up to two segments less. This is also
+     * the smallest cap.
+     */
+    private static final long CAP_MARGIN = 16L << 20;
+    /** Leaves room for the properties that a topic gets when it is created and when it grows. */
+    private static final int MAX_OPTIONS_LENGTH = LogOptions.MAX_TEXT_LENGTH - 200;
+    /** Applications repeat Kafka's defaults for {@code max.message.bytes}, which are within 5 % of ours. */
+    private static final int SIZE_TOLERANCE_PARTS = 20;
+    private static final long MAX_AGE_MS = Duration.ofNanos(Long.MAX_VALUE).toMillis();
+
+    private final TopicPolicy policy;
+    private final LogOptions options;
+    private final Map<TopicConfig, String> values = new EnumMap<>(TopicConfig.class);
+    /** Configs that a later release has stored. */
+    private final Map<String, String> unknown = new TreeMap<>();
+    private final Retention retentionAtStart;
+
+    /** Negative numbers stand for no limit. */
+    private record Retention(long ms, long bytes)
+    {
+    }
+
+    TopicConfigs(final TopicPolicy policy, final LogOptions options)
+    {
+        this.policy = policy;
+        this.options = options;
+        TopicLogs.configsOf(options).forEach(this::load);
+        final Retention actual = retentionOf(TargetRetention.chosen(options));
+        final Retention stored = retention();
+        if (actual.ms != stored.ms)
+        {
+            values.compute(RETENTION_MS, (config, old) -> actual.ms < 0 ? null : Long.toString(actual.ms));
+        }
+        if (actual.bytes != stored.bytes)
+        {
+            values.compute(RETENTION_BYTES, (config, old) -> actual.bytes < 0 ? null : Long.toString(actual.bytes));
+        }
+        retentionAtStart = retention();
+    }
+
+    private void load(final String key, final String value)
+    {
+        final TopicConfig config = TopicConfig.find(key);
+        if (config == null)
+        {
+            unknown.put(key, value);
+        }
+        else
+        {
+            values.put(config, config.normalize(value));
+        }
+    }
+
+    /** Without an age, a minimum size is what Kafka means by {@code retention.bytes}. */
+    private static Retention retentionOf(final LogOptions options)
+    {
+        final Optional<Duration> age = options.retentionAge();
+        final OptionalLong cap = options.retentionMaxBytes();
+        final long capped = cap.isPresent() ? cap.getAsLong() - CAP_MARGIN : -1;
+        final long least = age.isPresent() ? -1 : options.retentionBytes().orElse(-1);
+        return new Retention(
+            age.map(Duration::toMillis).orElse(-1L), capped < 0 || least < 0 ? Math.max(capped, least) :
+            Math.min(capped, least));
+    }
+
+    /** As in Kafka, the limits apply only with the policy {@code delete}. */
+    private Retention retention()
+    {
+        final boolean deletes = hasPolicy("delete");
+        return new Retention(
+            deletes ? limit(RETENTION_MS, MAX_AGE_MS) : -1,
+            deletes ? limit(RETENTION_BYTES, Long.MAX_VALUE - CAP_MARGIN) : -1);
+    }
+
+    private long limit(final TopicConfig config, final long unlimited)
+    {
+        final long value = Long.parseLong(get(config));
+        return value < 0 || value >= unlimited ? -1 : value;
+    }
+
+    private boolean hasPolicy(final String name)
+    {
+        return List.of(get(CLEANUP_POLICY).split(",")).contains(name);
+    }
+
+    boolean isSet(final TopicConfig config)
+    {
+        return values.containsKey(config);
+    }
+
+    String get(final TopicConfig config)
+    {
+        return values.getOrDefault(config, defaultOf(config));
+    }
+
+    String defaultOf(final TopicConfig config)
+    {
+        return config == TopicConfig.MAX_MESSAGE_BYTES ?
+            Integer.toString(policy.maxRecordBytes()) : config.defaultValue;
+    }
+
+    /** Throws an exception with the code {@code INVALID_CONFIG} if the gateway cannot honor the value. */
+    void set(final TopicConfig config, final String text)
+    {
+        final String value = config.normalize(text);
+        final boolean isUnchanged = value.equals(values.put(config, value));
+        final String problem = isUnchanged ? null : problemOf(config, value);
+        if (problem != null)
+        {
+            throw config.invalid(value, "is not supported: " + problem);
+        }
+    }
+
+    private String problemOf(final TopicConfig config, final String value)
+    {
+        final boolean isDefault = value.equals(config.defaultValue);
+        return switch (config)
+        {
+            case CLEANUP_POLICY -> !hasPolicy("compact") || policy.acceptsCompacted() ? null :
+                "Synod does not compact topics. With the option kafka.acceptCompacted=true, the gateway accepts " +
+                "such a topic, and keeps the records that compaction would delete";
+            case MESSAGE_TIMESTAMP_TYPE -> isDefault ? null : "records keep the producer's timestamp";
+            case MESSAGE_TIMESTAMP_AFTER_MAX_MS -> isDefault ? null : "timestamps can be up to an hour ahead";
+            case MESSAGE_TIMESTAMP_BEFORE_MAX_MS, MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS -> isDefault ? null :
+                "old timestamps are always accepted";
+            case REMOTE_STORAGE_ENABLE -> isDefault ? null : "Synod has no tiered storage";
+            case MIN_INSYNC_REPLICAS -> Math.min(Integer.parseInt(value), options.replicas()) <= majority() ? null :
+                "a record is acknowledged once a majority has it, which is " + majority() + " of " +
+                options.replicas() + " replicas";
+            case MAX_MESSAGE_BYTES -> isNearLimit(Integer.parseInt(value)) ? null :
+                "in all topics, a record can have " + policy.maxRecordBytes() + " bytes. The members' option " +
+                "limits.maxCommandLength sets that";
+            default -> null;
+        };
+    }
+
+    private int majority()
+    {
+        return options.replicas() / 2 + 1;
+    }
+
+    private boolean isNearLimit(final int bytes)
+    {
+        return Math.abs(bytes - policy.maxRecordBytes()) <= policy.maxRecordBytes() / SIZE_TOLERANCE_PARTS;
+    }
+
+    void reset(final TopicConfig config)
+    {
+        values.remove(config);
+    }
+
+    /** Returns the topic's options with these configs. A retention that Kafka cannot express stays, unless changed. */
+    LogOptions toOptions()
+    {
+        final Retention wanted = retention();
+        LogOptions changed = options;
+        if (!wanted.equals(retentionAtStart))
+        {
+            changed = changed.withoutRetentionBytes().withoutRetentionAge().withoutRetentionMaxBytes();
+            changed = wanted.ms < 0 ? changed : changed.withRetentionAge(Duration.ofMillis(wanted.ms));
+            changed = wanted.bytes < 0 ? changed : changed.withRetentionMaxBytes(wanted.bytes + CAP_MARGIN);
+        }
+        final Map<String, String> stored = new TreeMap<>(unknown);
+        values.forEach((config, value) -> stored.put(config.key, value));
+        return withConfigs(changed, stored);
+    }
+
+    private static LogOptions withConfigs(final LogOptions options, final Map<String, String> configs)
+    {
+        try
+        {
+            final LogOptions changed = TopicLogs.withConfigs(options, configs);
+            if (changed.toString().length() <= MAX_OPTIONS_LENGTH)
+            {
+                return changed;
+            }
+        }
+        catch (final IllegalArgumentException tooLong)
+        {
+            // Reported below.
+        }
+        throw Errors.INVALID_CONFIG.exception("the topic has too many configs: leave out those without effect");
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.net;
+
+import java.nio.ByteBuffer;
+
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.ResponseHeader;
+
+import io.synod.kafka.protocol.Traffic;
+
+/** Adds the error codes and the records of a response to the metrics. */
+final class ResponseCounts
+{
+    private ResponseCounts()
+    {
+    }
+
+    /** {@code bytes} is the serialized response with its header, and is not changed. */
+    static void add(
+        final Traffic traffic, final ApiKeys key, final short version, final ApiMessage body, final ByteBuffer bytes)
+    {
+        if (body instanceof ProduceResponseData produce)
+        {
+            produce.responses().forEach(topic -> topic.partitionResponses()
+                .forEach(partition -> addError(traffic, key, partition.errorCode())));
+        }
+        else if (body instanceof FetchResponseData fetch)
+        {
+            addError(traffic, key, fetch.errorCode());
+            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> add(traffic, partition)));
+        }
+        else
+        {
+            // Only Kafka's wrapper knows where a response has its codes, and only its parser creates one of any kind.
+            final ByteBuffer copy = bytes.duplicate();
+            ResponseHeader.parse(copy, key.responseHeaderVersion(version));
+            AbstractResponse.parseResponse(key, new ByteBufferAccessor(copy), version).errorCounts()
+                .forEach((error, count) -> traffic.onErrors(key, error, count));
+        }
+    }
+
+    /** The gateway sends at most one batch for each partition. */
+    private static void add(final Traffic traffic, final FetchResponseData.PartitionData partition)
+    {
+        addError(traffic, ApiKeys.FETCH, partition.errorCode());
+        if (partition.records() instanceof MemoryRecords records && records.sizeInBytes() > 0)
+        {
+            final ByteBuffer batch = records.buffer();
+            traffic.onFetched(batch.getInt(batch.position() + DefaultRecordBatch.RECORDS_COUNT_OFFSET));
+        }
+    }
+
+    private static void addError(final Traffic traffic, final ApiKeys key, final short code)
+    {
+        if (code != Errors.NONE.code())
+        {
+            traffic.onErrors(key, Errors.forCode(code), 1);
+        }
+    }
+}

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.security;
+
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import javax.security.sasl.SaslException;
+
+import org.apache.kafka.common.message.SaslAuthenticateRequestData;
+import org.apache.kafka.common.message.SaslAuthenticateResponseData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
+import org.apache.kafka.common.message.SaslHandshakeResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
+
+import io.synod.kafka.protocol.Access;
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.Request;
+import io.synod.kafka.protocol.Session;
+import io.synod.transport.aeron.Daemon;
+import io.synod.transport.keys.Grants;
+import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.SaslLogin;
+
+/**
+ * Decides what each connection may do, serves SaslHandshake and SaslAuthenticate, and closes the connections whose
+ * credentials are no longer valid.
+ */
+public final class Authenticator implements AutoCloseable
+{
+    private static final List<String> MECHANISMS = List.of(
+        ScramMechanism.SCRAM_SHA_256.mechanismName(), ScramMechanism.SCRAM_SHA_512.mechanismName(), Plain.NAME);
+    /** Kafka's parser of SCRAM recurses for each character. */
+    private static final int MAX_TOKEN_LENGTH = 2 * SaslLogin.MAX_USER_LENGTH + 512;
+    private static final long STACK_BYTES = 8 << 20;
+    private static final long CHECK_MS = 250;
+    private static final long LOGIN_NS = TimeUnit.SECONDS.toNanos(20);
+    /** A rejected client keeps its connection this long, so that it can read the error. */
+    private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The progress of one connection. Its requests do not overlap. */
+    private static final class Client
+    {
+        volatile Mechanism mechanism;
+        volatile boolean hasBegun;
+        /** When the connection is closed if it is still not admitted. */
+        volatile long deadlineNs = System.nanoTime() + LOGIN_NS;
+        /** Null until the client has authenticated. */
+        volatile SaslLogin login;
+        /** The version of the key file that the connection was last checked against. */
+        Keys checked;
+    }
+
+    private final Supplier<Optional<Keys>> keys;
+    private final Access anonymous;
+    private final Map<Session, Client> clients = new ConcurrentHashMap<>();
+    /** SCRAM takes milliseconds of CPU for each attempt, which must delay neither requests nor revocations. */
+    private final ExecutorService hashing = Executors.newSingleThreadExecutor(task ->
+    {
+        final Thread thread = new Thread(null, task, "synod-kafka-sasl", STACK_BYTES);
+        thread.setDaemon(true);
+        return thread;
+    });
+    private final ScheduledExecutorService timer =
+        Executors.newSingleThreadScheduledExecutor(new Daemon("synod-kafka-logins"));
+
+    /**
+     * Starts no thread yet.
+     *
+     * @param keys      returns the member's current keys, without blocking.
+     * @param anonymous the grants of clients that do not authenticate; null for the default.
+     */
+    public Authenticator(final Supplier<Optional<Keys>> keys, final Grants anonymous)
+    {
+        this.keys = keys;
+        this.anonymous = anonymous == null ? null : new GrantedAccess(anonymous);
+    }
+
+    /** Also starts checking connections, if the member has a key file. */
+    public void addTo(final Apis apis)
+    {
+        if (keys.get().isPresent())
+        {
+            final Future<?> unused = timer.scheduleWithFixedDelay(this::check, 0, CHECK_MS, TimeUnit.MILLISECONDS);
+        }
+        apis.add(ApiKeys.SASL_HANDSHAKE, 0, 1, SaslHandshakeRequestData.class,
+            request -> CompletableFuture.completedFuture(handshake(request)));
+        apis.add(ApiKeys.SASL_AUTHENTICATE, 0, 2, SaslAuthenticateRequestData.class,
+            request -> CompletableFuture.supplyAsync(() -> authenticate(request), hashing));
+    }
+
+    /** Gives a new connection the rights that need no authentication, if there are any. */
+    public void onConnect(final Session session)
+    {
+        final Optional<Keys> current = keys.get();
+        session.access(accessWithoutLogin(current.orElse(null)));
+        if (current.isPresent())
+        {
+            clients.put(session, new Client());
+            final Future<?> unused = session.closed().thenRun(() -> clients.remove(session));
+        }
+    }
+
+    private Access accessWithoutLogin(final Keys current)
+    {
+        if (anonymous != null)
+        {
+            return anonymous;
+        }
+        return current == null || current.isOpen() ? Access.ALL : Access.NONE;
+    }
+
+    private SaslHandshakeResponseData handshake(final Request<SaslHandshakeRequestData> request)
+    {
+        final Client client = clients.get(request.session());
+        final SaslHandshakeResponseData response = new SaslHandshakeResponseData();
+        if (client == null || client.hasBegun)
+        {
+            // Kafka's response at a listener without SASL, and after a handshake.
+            return response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code());
+        }
+        client.hasBegun = true;
+        client.deadlineNs = System.nanoTime() + LOGIN_NS;
+        // A client that fails to authenticate must not continue anonymously.
+        request.session().access(Access.NONE);
+        final String name = request.data().mechanism();
+        if (!MECHANISMS.contains(name))
+        {
+            client.deadlineNs = System.nanoTime() + LINGER_NS;
+            return response.setMechanisms(MECHANISMS).setErrorCode(Errors.UNSUPPORTED_SASL_MECHANISM.code());
+        }
+        client.mechanism = Plain.NAME.equals(name) ?
+            new Plain(this::find) : new Scram(ScramMechanism.forMechanismName(name), this::find);
+        request.session().sendsBareTokens(request.version() == 0);
+        return response.setMechanisms(MECHANISMS);
+    }
+
+    private Optional<SaslLogin> find(final String user)
+    {
+        return keys.get().flatMap(current -> SaslLogin.find(user, current));
+    }
+
+    private SaslAuthenticateResponseData authenticate(final Request<SaslAuthenticateRequestData> request)
+    {
+        final Session session = request.session();
+        final Client client = clients.get(session);
+        final Mechanism mechanism = client == null ? null : client.mechanism;
+        if (mechanism == null)
+        {
+            throw Errors.ILLEGAL_SASL_STATE.exception("no SASL exchange is in progress on this connection");
+        }
+        try
+        {
+            if (request.data().authBytes().length > MAX_TOKEN_LENGTH)
+            {
+                throw new SaslException("the token is too long");
+            }
+            final byte[] reply = mechanism.respond(request.data().authBytes());
+            mechanism.authenticated().ifPresent(login -> admit(session, client, login));
+            return new SaslAuthenticateResponseData().setErrorMessage(null).setAuthBytes(reply);
+        }
+        catch (final SaslException | RuntimeException ex)
+        {
+            client.mechanism = null;
+            client.deadlineNs = System.nanoTime() + LINGER_NS;
+            // The exception's message may quote the token, and so the password.
+            System.getLogger("io.synod").log(Level.WARNING,
+                "audit: the Kafka gateway rejected the user name or password from " + session.remote());
+            throw Errors.SASL_AUTHENTICATION_FAILED.exception("the user name or password is wrong, or the " +
+                "credentials were revoked: 'synod keys sasl FILE' prints those of a key file");
+        }
+    }
+
+    /** The key file may have changed during the exchange, so the next check looks at this login in any case. */
+    private static void admit(final Session session, final Client client, final SaslLogin login)
+    {
+        synchronized (client)
+        {
+            client.mechanism = null;
+            client.login = login;
+            client.checked = null;
+            session.sendsBareTokens(false);
+            session.access(new GrantedAccess(login.party().grants()));
+        }
+    }
+
+    private void check()
+    {
+        final Keys current = keys.get().orElseThrow();
+        clients.forEach((session, client) ->
+        {
+            final String problem = problemOf(session, client, current);
+            if (problem != null)
+            {
+                clients.remove(session);
+                session.abort(problem);
+            }
+        });
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each reload of the key file creates a new object.
+    private String problemOf(final Session session, final Client client, final Keys current)
+    {
+        synchronized (client)
+        {
+            if (!session.isAdmitted())
+            {
+                return System.nanoTime() - client.deadlineNs < 0 ? null : "it has not authenticated";
+            }
+            final boolean isChecked = client.checked == current;
+            client.checked = current;
+            if (client.login == null)
+            {
+                return Access.NONE.equals(accessWithoutLogin(current)) ? "the key file is no longer open" : null;
+            }
+            return isChecked || SaslLogin.find(client.login.user(), current).isPresent() ? null :
+                "the credentials of '" + client.login.party().name() + "' are no longer valid";
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        timer.shutdownNow();
+        hashing.shutdownNow();
+    }
+}
