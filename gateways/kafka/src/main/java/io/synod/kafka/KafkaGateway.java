@@ -23,6 +23,7 @@ import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.MetadataApi;
 import io.synod.kafka.cluster.TopicCache;
+import io.synod.kafka.groups.GroupApis;
 import io.synod.kafka.net.KafkaServer;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
@@ -78,6 +79,7 @@ public final class KafkaGateway implements AutoCloseable
             new TopicsApi(node, brokers, topics, policy).addTo(apis);
             new ConfigsApi(node, brokers, topics, policy).addTo(apis);
             new LogDirsApi(node, topics).addTo(apis);
+            own(new GroupApis(logs, brokers, leaders)).addTo(apis);
             brokers.start();
             server.start();
             warnIfExposed(node, config);

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The state, the request handlers and the timers of one {@link Term}. */
+final class ActiveCoordinator
+{
+    /** The announcements outlast their term, so that no native consumer gets in before the next term renews them. */
+    private static final long HANDOVER_SECONDS = 5;
+
+    final Term term;
+    final MemberRequests members;
+    final OffsetCommits commits;
+    final OffsetFetches fetches;
+    final Deletions deletions;
+    final Descriptions descriptions;
+    /** Completes when the groups are loaded. */
+    final CompletableFuture<Void> ready;
+
+    private final GroupTable table;
+    private final TopicStores stores;
+    private final Announcements announcements;
+    private final List<Future<?>> timers = new ArrayList<>();
+
+    ActiveCoordinator(final CoordinatorHost host, final GroupLimits limits)
+    {
+        term = new Term(host);
+        table = new GroupTable(term, limits);
+        stores = new TopicStores(term);
+        announcements = new Announcements(term, stores);
+        members = new MemberRequests(term, limits, table, announcements);
+        commits = new OffsetCommits(table, stores, term);
+        fetches = new OffsetFetches(table, stores, term);
+        deletions = new Deletions(table, stores, term);
+        descriptions = new Descriptions(table, term);
+        ready = term.orEnd(term.begin().thenCompose(begun -> table.load()).thenRun(this::start));
+    }
+
+    private void start()
+    {
+        table.all().stream().filter(group -> !group.roster.isEmpty()).forEach(group ->
+        {
+            final Future<?> unused = announcements.update(group);
+        });
+        repeat(Duration.ofMillis(200), members::expire);
+        repeat(Duration.ofSeconds(1), announcements::repair);
+        // Heartbeats write nothing, so they would not reveal that another gateway has taken over.
+        repeatAsync(Duration.ofSeconds(1), term::confirm);
+        repeat(Duration.ofSeconds(30), () -> stores.closeUnused(announcements.topics()));
+        repeat(Duration.ofMinutes(1), table::deleteUnused);
+        repeatAsync(Duration.ofMinutes(10), deletions::forgetDroppedTopics);
+    }
+
+    private void repeatAsync(final Duration interval, final Supplier<CompletableFuture<Void>> task)
+    {
+        final Flusher runs = new Flusher(task);
+        repeat(interval, () ->
+        {
+            final Future<?> unused = runs.flush();
+        });
+    }
+
+    /** A task that throws may have left a group half changed, so it ends the term. */
+    private void repeat(final Duration interval, final Runnable task)
+    {
+        timers.add(term.host.executor().scheduleWithFixedDelay(() ->
+        {
+            if (!term.isOver())
+            {
+                final Future<?> unused = term.orEnd(CompletableFuture.runAsync(task, Runnable::run));
+            }
+        }, interval.toNanos(), interval.toNanos(), TimeUnit.NANOSECONDS));
+    }
+
+    void close()
+    {
+        term.end();
+        timers.forEach(timer -> timer.cancel(false));
+        final Future<?> unused = term.host.executor().schedule(stores::close, HANDOVER_SECONDS, TimeUnit.SECONDS);
+    }
+}

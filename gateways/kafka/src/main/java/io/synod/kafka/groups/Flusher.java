@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+
+import io.synod.kafka.protocol.Futures;
+
+/** Runs an action that writes the newest state somewhere, one run at a time. Requests that wait share a run. */
+final class Flusher
+{
+    private final Supplier<CompletableFuture<Void>> action;
+    private boolean isRunning;
+    /** Null unless a further run is due. */
+    private CompletableFuture<Void> next;
+
+    Flusher(final Supplier<CompletableFuture<Void>> action)
+    {
+        this.action = action;
+    }
+
+    boolean isIdle()
+    {
+        return !isRunning;
+    }
+
+    /** Completes like a run that begins after this call. */
+    CompletableFuture<Void> flush()
+    {
+        final CompletableFuture<Void> result = next == null ? new CompletableFuture<>() : next;
+        next = result;
+        runIfDue();
+        return result;
+    }
+
+    private void runIfDue()
+    {
+        if (isRunning || next == null)
+        {
+            return;
+        }
+        final CompletableFuture<Void> result = next;
+        next = null;
+        isRunning = true;
+        final Future<?> unused = Futures.attempt(action).whenComplete((done, ex) ->
+        {
+            isRunning = false;
+            if (ex == null)
+            {
+                result.complete(null);
+            }
+            else
+            {
+                result.completeExceptionally(ex);
+            }
+            runIfDue();
+        });
+    }
+}

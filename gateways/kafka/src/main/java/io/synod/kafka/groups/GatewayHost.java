@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.NamedLogs;
+import io.synod.kafka.cluster.Brokers;
+import io.synod.kafka.cluster.GatewayStore;
+import io.synod.kafka.cluster.Leaders;
+import io.synod.store.Store;
+
+/** Runs the coordinator of a real gateway, on one thread. */
+final class GatewayHost implements CoordinatorHost
+{
+    private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final int MAX_WARNINGS = 20;
+
+    private final NamedLogs logs;
+    private final Brokers brokers;
+    private final Leaders leaders;
+    private final CompletableFuture<Void> registered;
+    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, task ->
+    {
+        final Thread thread = new Thread(task, "synod-kafka-groups");
+        thread.setDaemon(true);
+        return thread;
+    }, new ThreadPoolExecutor.DiscardPolicy());
+    private final Set<String> warnings = new HashSet<>();
+    private long warningsSinceNs = System.nanoTime();
+
+    GatewayHost(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
+    {
+        this.logs = logs;
+        this.brokers = brokers;
+        this.leaders = leaders;
+        registered = brokers.registered();
+        executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    @Override
+    public ScheduledExecutorService executor()
+    {
+        return executor;
+    }
+
+    @Override
+    public NanoClock clock()
+    {
+        return SystemNanoClock.INSTANCE;
+    }
+
+    @Override
+    public UUID randomId()
+    {
+        return UUID.randomUUID();
+    }
+
+    @Override
+    public NamedLogs logs()
+    {
+        return logs;
+    }
+
+    @Override
+    public CompletableFuture<Store> store()
+    {
+        return brokers.store().thenApply(GatewayStore::store);
+    }
+
+    @Override
+    public boolean isChosen()
+    {
+        return registered.isDone() && leaders.isServedHere(brokers.store().join().info());
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Long>> firstSequences(final String prefix)
+    {
+        return logs.describeAll(prefix).thenApply(described ->
+        {
+            final Map<String, Long> sequences = new HashMap<>();
+            described.forEach(log -> log.leader()
+                .ifPresent(leader -> sequences.put(log.info().name(), Math.max(1, leader.firstSequence()))));
+            return sequences;
+        });
+    }
+
+    /** Clients retry quickly, so each message is logged once a minute. */
+    @Override
+    public void warn(final String message)
+    {
+        if (System.nanoTime() - warningsSinceNs > QUIET_NS)
+        {
+            warningsSinceNs = System.nanoTime();
+            warnings.clear();
+        }
+        if (warnings.size() < MAX_WARNINGS && warnings.add(message))
+        {
+            System.getLogger("io.synod").log(Level.WARNING, message);
+        }
+    }
+}

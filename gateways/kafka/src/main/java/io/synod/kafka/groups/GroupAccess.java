@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.kafka.protocol.Access;
+import io.synod.kafka.protocol.Request;
+
+/**
+ * A client's rights in one group.
+ *
+ * @param group the group's name in Synod, which is the one that grants have.
+ */
+record GroupAccess(Access access, String group)
+{
+    /** Throws Kafka's exception unless the client may use the group. */
+    static GroupAccess check(final Request<?> request, final String groupId)
+    {
+        final GroupAccess checked = new GroupAccess(request.session().access(), GroupNames.toSynod(groupId));
+        if (!checked.access.mayUseGroup(checked.group))
+        {
+            throw Errors.GROUP_AUTHORIZATION_FAILED.exception();
+        }
+        return checked;
+    }
+
+    /** The topic has its Kafka name. An illegal one is allowed, because no such topic exists. */
+    boolean mayConsume(final String topic)
+    {
+        return TopicStores.synodName(topic).map(name -> access.mayConsume(name, group)).orElse(true);
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DescribeGroupsRequestData;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListGroupsRequestData;
+import org.apache.kafka.common.message.ListGroupsResponseData;
+import org.apache.kafka.common.message.OffsetCommitRequestData;
+import org.apache.kafka.common.message.OffsetDeleteRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.NamedLogs;
+import io.synod.kafka.cluster.Brokers;
+import io.synod.kafka.cluster.Leaders;
+import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.Request;
+
+/** Serves the requests for consumer groups and their offsets. */
+public final class GroupApis implements AutoCloseable
+{
+    private static final long CLOSE_SECONDS = 2;
+
+    private final int brokerId;
+    private final FindCoordinatorApi finder;
+    private final GatewayHost host;
+    private final Coordinator coordinator;
+
+    public GroupApis(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
+    {
+        brokerId = brokers.self().id();
+        finder = new FindCoordinatorApi(brokers, leaders);
+        host = new GatewayHost(logs, brokers, leaders);
+        coordinator = new Coordinator(host, GroupLimits.DEFAULTS);
+    }
+
+    /** Version 10 of the offset requests names topics by id, which only the newer consumer protocol needs. */
+    public void addTo(final Apis apis)
+    {
+        apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, FindCoordinatorRequestData.class, finder::find);
+        apis.add(ApiKeys.JOIN_GROUP, 0, 9, JoinGroupRequestData.class,
+            request -> coordinator.serve(active -> active.members.join(request)));
+        apis.add(ApiKeys.SYNC_GROUP, 0, 5, SyncGroupRequestData.class,
+            request -> coordinator.serve(active -> active.members.sync(request)));
+        apis.add(ApiKeys.HEARTBEAT, 0, 4, HeartbeatRequestData.class,
+            request -> coordinator.serve(active -> active.members.heartbeat(request)));
+        apis.add(ApiKeys.LEAVE_GROUP, 0, 5, LeaveGroupRequestData.class,
+            request -> coordinator.serve(active -> active.members.leave(request)));
+        apis.add(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class,
+            request -> coordinator.serve(active -> active.commits.commit(request)));
+        apis.add(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class,
+            request -> coordinator.serve(active -> active.fetches.fetch(request)));
+        apis.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, this::list);
+        apis.add(ApiKeys.DESCRIBE_GROUPS, 0, 6, DescribeGroupsRequestData.class,
+            request -> coordinator.serve(active -> active.descriptions.describe(request)));
+        apis.add(ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class,
+            request -> coordinator.serve(active -> active.deletions.deleteGroups(request)));
+        apis.add(ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class,
+            request -> coordinator.serve(active -> active.deletions.deleteOffsets(request)));
+    }
+
+    /** Clients ask every broker and merge the results. So a broker may list nothing only if another coordinates. */
+    private CompletableFuture<ListGroupsResponseData> list(final Request<ListGroupsRequestData> request)
+    {
+        return finder.coordinator().thenCompose(broker ->
+            broker.orElseThrow(Errors.COORDINATOR_NOT_AVAILABLE::exception).id() != brokerId ?
+            CompletableFuture.completedFuture(new ListGroupsResponseData()) :
+            coordinator.serve(active -> active.descriptions.list(request)).exceptionally(
+            ex -> new ListGroupsResponseData().setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())));
+    }
+
+    @Override
+    public void close()
+    {
+        host.executor().execute(() ->
+        {
+            coordinator.close();
+            host.executor().shutdown();
+        });
+        try
+        {
+            final boolean unused = host.executor().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+import io.synod.topics.format.GroupKeys;
+
+/** Maps Kafka's group ids, which are arbitrary strings, to the names of Synod's groups. */
+public final class GroupNames
+{
+    private static final int READABLE_LENGTH = 40;
+    private static final int HASH_BYTES = 10;
+    private static final Pattern DERIVED = Pattern.compile("k-.*-[0-9a-f]{20}");
+    private static final Pattern FORBIDDEN = Pattern.compile("[^A-Za-z0-9._-]");
+
+    private GroupNames()
+    {
+    }
+
+    /**
+     * Returns the id if it is a valid name, and otherwise {@code k-BEGINNING-HASH}. An id of that form is replaced too,
+     * so that two ids never share a name. Offsets are stored under the name, so the mapping must not change.
+     */
+    public static String toSynod(final String groupId)
+    {
+        if (GroupKeys.isName(groupId) && !DERIVED.matcher(groupId).matches())
+        {
+            return groupId;
+        }
+        final String beginning = groupId.substring(0, Math.min(groupId.length(), READABLE_LENGTH));
+        return "k-" + FORBIDDEN.matcher(beginning).replaceAll("_") + "-" + hashOf(groupId);
+    }
+
+    private static String hashOf(final String groupId)
+    {
+        try
+        {
+            return HexFormat.of().formatHex(
+                MessageDigest.getInstance("SHA-256").digest(groupId.getBytes(StandardCharsets.UTF_8)), 0, HASH_BYTES);
+        }
+        catch (final NoSuchAlgorithmException ex)
+        {
+            throw new IllegalStateException("every JDK has SHA-256", ex);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
+import org.apache.kafka.common.message.LeaveGroupResponseData;
+import org.apache.kafka.common.message.LeaveGroupResponseData.MemberResponse;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.kafka.protocol.Request;
+import io.synod.topics.format.GroupKeys;
+
+/** Passes the requests of members to their {@link Group}, and holds its responses until its state is stored. */
+record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcements announcements)
+{
+    private static final int JOIN_WITH_ISSUED_ID = 4;
+    private static final int JOIN_WITH_SKIP_ASSIGNMENT = 9;
+    private static final int LEAVE_IN_BATCHES = 3;
+    private static final int MAX_ID_PREFIX = 200;
+
+    private static GroupAccess check(final Request<?> request, final String groupId)
+    {
+        final GroupAccess access = GroupAccess.check(request, groupId);
+        if (groupId.isEmpty())
+        {
+            throw Errors.INVALID_GROUP_ID.exception();
+        }
+        return access;
+    }
+
+    private Group existing(final String groupId)
+    {
+        return table.find(groupId).orElseThrow(Errors.UNKNOWN_MEMBER_ID::exception);
+    }
+
+    CompletableFuture<JoinGroupResponseData> join(final Request<JoinGroupRequestData> request)
+    {
+        final JoinGroupRequestData data = request.data();
+        final GroupAccess access = check(request, data.groupId());
+        if (!limits.allowsSession(data.sessionTimeoutMs()))
+        {
+            throw Errors.INVALID_SESSION_TIMEOUT.exception();
+        }
+        if (data.protocols().stream().mapToLong(each -> each.metadata().length).sum() > limits.groupBytes())
+        {
+            throw Errors.GROUP_MAX_SIZE_REACHED.exception();
+        }
+        final Profile profile = Profile.of(data, request.clientId(),
+            "/" + request.session().remote().getAddress().getHostAddress(), access::mayConsume);
+        return announcements.findNativeUse(new GroupKeys(access.group()), profile.topics()).thenCompose(topic ->
+        {
+            if (topic.isPresent())
+            {
+                term.host.warn("a Kafka client cannot join the group '" + access.group() + "', because native " +
+                    "consumers of the topic '" + topic.get() + "' are using it: close them, or use another group id");
+                throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
+            }
+            final Group group =
+                data.memberId().isEmpty() ? table.findOrCreate(data.groupId()) : existing(data.groupId());
+            try
+            {
+                return whenStored(group, join(request, group, profile));
+            }
+            finally
+            {
+                table.forgetIfNew(group);
+            }
+        });
+    }
+
+    private CompletableFuture<JoinGroupResponseData> join(
+        final Request<JoinGroupRequestData> request, final Group group, final Profile profile)
+    {
+        final String type = request.data().protocolType();
+        final String sentId = request.data().memberId();
+        final Group.Space space = table.spaceOf(group);
+        final long nowNs = term.nowNs();
+        if (!sentId.isEmpty() && !group.roster.isIssued(sentId))
+        {
+            return group.rejoin(sentId, type, profile, space, nowNs);
+        }
+        final String id = sentId.isEmpty() ? newId(profile) : sentId;
+        if (sentId.isEmpty() && profile.instanceId() == null && request.version() >= JOIN_WITH_ISSUED_ID)
+        {
+            return CompletableFuture.completedFuture(group.issueId(id, type, profile, space, nowNs));
+        }
+        return group.add(
+            type, new Member(id, profile, nowNs), request.version() >= JOIN_WITH_SKIP_ASSIGNMENT, space, nowNs);
+    }
+
+    private String newId(final Profile profile)
+    {
+        final String name = profile.instanceId() == null ? profile.clientId() : profile.instanceId();
+        // A cut within a surrogate pair would not survive the trip to the client.
+        return (name.length() <= MAX_ID_PREFIX ? name : "member") + "-" + term.host.randomId();
+    }
+
+    CompletableFuture<SyncGroupResponseData> sync(final Request<SyncGroupRequestData> request)
+    {
+        check(request, request.data().groupId());
+        final Group group = existing(request.data().groupId());
+        return whenStored(group, group.sync(request.data(), table.spaceOf(group), term.nowNs()))
+            .thenCompose(response -> announcements.update(group).thenApply(announced -> response));
+    }
+
+    /** The group responds in the middle of a change, so its state is stored in a later task. */
+    private <T> CompletableFuture<T> whenStored(final Group group, final CompletableFuture<T> response)
+    {
+        final Future<?> unused = table.onChanged(group);
+        return response.thenComposeAsync(
+            value -> table.onChanged(group).thenApply(stored -> value), term.host.executor());
+    }
+
+    CompletableFuture<HeartbeatResponseData> heartbeat(final Request<HeartbeatRequestData> request)
+    {
+        final HeartbeatRequestData data = request.data();
+        check(request, data.groupId());
+        return CompletableFuture.completedFuture(new HeartbeatResponseData().setErrorCode(existing(data.groupId())
+            .heartbeat(data.memberId(), data.groupInstanceId(), data.generationId(), term.nowNs()).code()));
+    }
+
+    CompletableFuture<LeaveGroupResponseData> leave(final Request<LeaveGroupRequestData> request)
+    {
+        final LeaveGroupRequestData data = request.data();
+        check(request, data.groupId());
+        final Group group = existing(data.groupId());
+        final LeaveGroupResponseData response = new LeaveGroupResponseData();
+        if (request.version() < LEAVE_IN_BATCHES)
+        {
+            group.leave(data.memberId(), null, term.nowNs());
+        }
+        for (final MemberIdentity member : data.members())
+        {
+            response.members().add(new MemberResponse().setMemberId(member.memberId())
+                .setGroupInstanceId(member.groupInstanceId()).setErrorCode(leave(group, member).code()));
+        }
+        return publish(group).thenApply(done -> response);
+    }
+
+    private Errors leave(final Group group, final MemberIdentity member)
+    {
+        try
+        {
+            group.leave(member.memberId(), member.groupInstanceId(), term.nowNs());
+            return Errors.NONE;
+        }
+        catch (final ApiException ex)
+        {
+            return Errors.forException(ex);
+        }
+    }
+
+    private CompletableFuture<Void> publish(final Group group)
+    {
+        return table.onChanged(group).thenCompose(stored -> announcements.update(group));
+    }
+
+    /** Removes the members whose time has run out. */
+    void expire()
+    {
+        for (final Group group : table.all())
+        {
+            if (group.roster.size() > 0 && group.expire(term.nowNs()))
+            {
+                final Future<?> unused = publish(group);
+            }
+        }
+    }
+}

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
+import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopics;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartition;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.LogInfo;
+import io.synod.LogPosition;
+import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.kafka.protocol.Request;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.format.TopicLogs;
+
+/** Serves OffsetFetch. It also returns offsets that native consumers, a reset or a growth have stored. */
+record OffsetFetches(GroupTable table, TopicStores stores, Term term)
+{
+    private static final int IN_BATCHES = 8;
+    private static final long NO_OFFSET = -1;
+
+    /** A deposed coordinator must not respond, because it may yet accept commits of an earlier generation. */
+    CompletableFuture<OffsetFetchResponseData> fetch(final Request<OffsetFetchRequestData> request)
+    {
+        return term.confirm().thenCompose(confirmed -> fetchGroups(request));
+    }
+
+    private CompletableFuture<OffsetFetchResponseData> fetchGroups(final Request<OffsetFetchRequestData> request)
+    {
+        final OffsetFetchRequestData data = request.data();
+        if (request.version() < IN_BATCHES)
+        {
+            return fetch(request, data.groupId(), data.topics() == null ? null : data.topics().stream().map(each ->
+                new OffsetFetchRequestTopics().setName(each.name()).setPartitionIndexes(each.partitionIndexes()))
+                .toList()).thenApply(OffsetFetches::unbatched);
+        }
+        // Repetitions are dropped here and below, so that a small request cannot cause a huge response.
+        final Map<String, OffsetFetchRequestGroup> groups = new LinkedHashMap<>();
+        data.groups().forEach(each -> groups.putIfAbsent(each.groupId(), each));
+        return Futures.all(groups.values().stream().map(each ->
+            Futures.attempt(() -> fetch(request, each.groupId(), each.topics())).handle((topics, ex) ->
+            new OffsetFetchResponseGroup().setGroupId(each.groupId()).setErrorCode(KafkaErrors.of(ex).code())
+            .setTopics(ex == null ? topics : List.of()))).toList()).thenApply(new OffsetFetchResponseData()::setGroups);
+    }
+
+    private static OffsetFetchResponseData unbatched(final List<OffsetFetchResponseTopics> topics)
+    {
+        return new OffsetFetchResponseData().setTopics(topics.stream().map(topic ->
+            new OffsetFetchResponseTopic().setName(topic.name()).setPartitions(topic.partitions().stream().map(each ->
+            new OffsetFetchResponsePartition().setPartitionIndex(each.partitionIndex()).setErrorCode(each.errorCode())
+            .setCommittedOffset(each.committedOffset()).setMetadata(each.metadata())).toList())).toList());
+    }
+
+    /** The topics are null if the client asks for all offsets. */
+    private CompletableFuture<List<OffsetFetchResponseTopics>> fetch(
+        final Request<?> request, final String groupId, final List<OffsetFetchRequestTopics> topics)
+    {
+        final GroupAccess access = GroupAccess.check(request, groupId);
+        if (topics == null)
+        {
+            return Futures.all(table.find(groupId).map(Group::topics).orElse(List.of()).stream()
+                .filter(access::mayConsume).map(topic -> read(access, topic).thenApply(
+                found -> new OffsetFetchResponseTopics().setName(topic).setPartitions(List.copyOf(found.values()))))
+                .toList()).thenApply(all -> all.stream().filter(each -> !each.partitions().isEmpty()).toList());
+        }
+        final Map<String, Set<Integer>> wanted = new LinkedHashMap<>();
+        topics.forEach(each ->
+            wanted.computeIfAbsent(each.name(), name -> new LinkedHashSet<>()).addAll(each.partitionIndexes()));
+        return Futures.all(wanted.entrySet().stream().map(each -> fetch(access, each.getKey(), each.getValue())
+            .thenApply(new OffsetFetchResponseTopics().setName(each.getKey())::setPartitions)).toList());
+    }
+
+    private CompletableFuture<List<OffsetFetchResponsePartitions>> fetch(
+        final GroupAccess access, final String topic, final Set<Integer> partitions)
+    {
+        if (!access.mayConsume(topic))
+        {
+            return CompletableFuture.completedFuture(partitions.stream().map(each ->
+                offset(each, NO_OFFSET, "").setErrorCode(Errors.TOPIC_AUTHORIZATION_FAILED.code())).toList());
+        }
+        return read(access, topic).thenApply(found ->
+            partitions.stream().map(each -> found.getOrDefault(each, offset(each, NO_OFFSET, ""))).toList());
+    }
+
+    private static OffsetFetchResponsePartitions offset(final int partition, final long offset, final String metadata)
+    {
+        return new OffsetFetchResponsePartitions().setPartitionIndex(partition).setCommittedOffset(offset)
+            .setMetadata(metadata);
+    }
+
+    /** Reads all offsets of the group in a topic, by partition. */
+    private CompletableFuture<Map<Integer, OffsetFetchResponsePartitions>> read(
+        final GroupAccess access, final String topic)
+    {
+        return stores.open(topic).thenCompose(found -> found.isEmpty() ?
+            CompletableFuture.completedFuture(List.<OffsetFetchResponsePartitions>of()) :
+            found.get().read(new GroupKeys(access.group())).thenCompose(stored -> translate(found.get().name, stored)))
+            .thenApply(offsets ->
+            {
+                final Map<Integer, OffsetFetchResponsePartitions> byPartition = new TreeMap<>();
+                offsets.forEach(each -> byPartition.put(each.partitionIndex(), each));
+                return byPartition;
+            });
+    }
+
+    /** Only offsets that Kafka clients have not committed name a log, and need the catalog. */
+    private CompletableFuture<List<OffsetFetchResponsePartitions>> translate(
+        final String topic, final StoredGroups stored)
+    {
+        final TopicLogs names = new TopicLogs(topic);
+        final List<StoredGroups.Entry> entries = stored.offsets();
+        final CompletableFuture<List<LogInfo>> listed =
+            entries.stream().allMatch(each -> each.offset().logId() == LogPosition.UNKNOWN_LOG) ?
+            CompletableFuture.completedFuture(List.of()) : term.call(() -> term.host.logs().list(names.prefix()));
+        return listed.thenCompose(logs ->
+        {
+            final Map<String, Integer> ids = logs.stream().collect(Collectors.toMap(LogInfo::name, LogInfo::id));
+            final Predicate<StoredGroups.Entry> isAtStart = entry ->
+                isAtStart(entry.offset(), ids.getOrDefault(names.partition(entry.partition()), entry.offset().logId()));
+            final CompletableFuture<Map<String, Long>> starts = entries.stream().anyMatch(isAtStart) ?
+                term.call(() -> term.host.firstSequences(names.prefix())) : CompletableFuture.completedFuture(Map.of());
+            return starts.thenApply(first -> entries.stream().map(entry -> offset(entry.partition(),
+                (isAtStart.test(entry) ? startOf(names.partition(entry.partition()), first) :
+                entry.offset().sequence()) - 1, stored.metadata(entry))).toList());
+        }).exceptionallyCompose(ex -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception()));
+    }
+
+    /**
+     * Whether the group continues at the oldest retained record. It does in a log that has replaced a lost one. If a
+     * client got no offset there, or a deleted one, it would by default skip to the end.
+     */
+    private static boolean isAtStart(final GroupOffset offset, final int logId)
+    {
+        return offset.sequence() == GroupKeys.BEGINNING || offset.isForeignTo(logId);
+    }
+
+    private static long startOf(final String log, final Map<String, Long> firstSequences)
+    {
+        return Optional.ofNullable(firstSequences.get(log)).orElseThrow(Errors.LEADER_NOT_AVAILABLE::exception);
+    }
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.groups;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.store.Condition;
+import io.synod.store.Op;
+import io.synod.store.Store;
+import io.synod.store.Txn;
+
+/**
+ * The time for which one gateway coordinates. It begins with a write to a key in the shared store, and each later
+ * write is conditional on that key's revision. So the beginning of a term fences all earlier ones.
+ * <p>
+ * Any failure of the shared store ends the term, and the next one loads the groups again. A coordinator therefore
+ * never has to undo a change in memory, or to find out whether a write has taken effect.
+ */
+final class Term
+{
+    private static final String KEY = "groups/coordinator";
+    private static final long TIMEOUT_S = 5;
+
+    final CoordinatorHost host;
+    /** The responses that clients are waiting for, by the number of the request. */
+    private final Map<Long, CompletableFuture<?>> open = new LinkedHashMap<>();
+    private long requests;
+    private Store store;
+    private long revision;
+    private boolean isOver;
+
+    Term(final CoordinatorHost host)
+    {
+        this.host = host;
+    }
+
+    CompletableFuture<Void> begin()
+    {
+        return orEnd(call(host::store)).thenCompose(shared ->
+        {
+            store = shared;
+            return withStore(opened -> opened.put(KEY, new byte[0]));
+        }).thenAccept(written -> revision = written);
+    }
+
+    long nowNs()
+    {
+        return host.clock().nanoTime();
+    }
+
+    boolean isOver()
+    {
+        return isOver;
+    }
+
+    /** Tells all waiting clients to find the coordinator again. No future of this term completes afterwards. */
+    void end()
+    {
+        isOver = true;
+        List.copyOf(open.values())
+            .forEach(each -> each.completeExceptionally(Errors.NOT_COORDINATOR.exception()));
+    }
+
+    /** Returns a future that completes like the response, or fails when the term ends. */
+    <T> CompletableFuture<T> respond(final CompletableFuture<T> response)
+    {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        final long number = ++requests;
+        open.put(number, result);
+        final Future<?> unused = response.whenComplete((value, ex) -> settle(result, value, ex));
+        return result.whenComplete((value, ex) -> open.remove(number));
+    }
+
+    /** Completes when the step is durable, and only if no later term had begun before it. */
+    CompletableFuture<Void> write(final Op step)
+    {
+        return withStore(shared -> shared.commit(Txn.when(Condition.isUnchanged(KEY, revision)).then(step)))
+            .thenCompose(result -> continueIf(result.succeeded()));
+    }
+
+    /** Completes only if no later term had begun before this call. */
+    CompletableFuture<Void> confirm()
+    {
+        return withStore(shared -> shared.get(KEY))
+            .thenCompose(key -> continueIf(key.isPresent() && key.get().revision() == revision));
+    }
+
+    private CompletableFuture<Void> continueIf(final boolean isCurrent)
+    {
+        if (!isCurrent)
+        {
+            end();
+            return new CompletableFuture<>();
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    <T> CompletableFuture<T> withStore(final Function<Store, CompletableFuture<T>> request)
+    {
+        return orEnd(call(() -> request.apply(store)));
+    }
+
+    /** Ends the term if the future fails. */
+    <T> CompletableFuture<T> orEnd(final CompletableFuture<T> future)
+    {
+        return future.exceptionallyCompose(ex ->
+        {
+            host.warn("the Kafka gateway cannot coordinate consumer groups, and keeps trying: " +
+                KafkaErrors.messageOf(ex));
+            end();
+            return new CompletableFuture<>();
+        });
+    }
+
+    /** Sends a request to the cluster. The result completes on the executor, and fails after a timeout. */
+    <T> CompletableFuture<T> call(final Supplier<CompletableFuture<T>> request)
+    {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        if (!isOver)
+        {
+            final Future<?> timer = host.executor().schedule(() -> settle(result, null,
+                new TimeoutException("a log did not respond within " + TIMEOUT_S + " s; run 'synod doctor'")),
+                TIMEOUT_S, TimeUnit.SECONDS);
+            final Future<?> unused = Futures.attempt(request).whenCompleteAsync((value, ex) ->
+            {
+                timer.cancel(false);
+                settle(result, value, ex);
+            }, host.executor());
+        }
+        return result;
+    }
+
+    /** Returns the result of a future, or the fallback if it fails or takes too long. */
+    <T> CompletableFuture<T> within(final Duration limit, final CompletableFuture<T> future, final T fallback)
+    {
+        final CompletableFuture<T> result = future.exceptionally(ex -> fallback);
+        if (!result.isDone())
+        {
+            final Future<?> unused =
+                host.executor().schedule(() -> settle(result, fallback, null), limit.toNanos(), TimeUnit.NANOSECONDS);
+        }
+        return result;
+    }
+
+    private <T> void settle(final CompletableFuture<T> result, final T value, final Throwable failure)
+    {
+        if (!isOver && failure == null)
+        {
+            result.complete(value);
+        }
+        else if (!isOver)
+        {
+            result.completeExceptionally(failure);
+        }
+    }
+}
