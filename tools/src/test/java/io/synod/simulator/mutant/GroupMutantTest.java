@@ -51,7 +51,7 @@ class GroupMutantTest
         Mutant.of("A rejected commit is reported as stored", "G3", OFFSETS,
             "if (!lost.isEmpty())", "if (lost.size() > updates.size())"),
         Mutant.of("A claim takes a partition from its owner", "G3", MEMBER,
-            "Condition.isMissing(keys.owner(partition)), ", "")
+            "Condition.isMissing(keys.owner(partition))", "Condition.isMissing(keys.owner(-1))")
             .and(" && owners[partition] == Shares.NOBODY", " && held.stream().noneMatch(" +
                 "each -> each.partition() == partition)"),
         Mutant.of("A consumer continues after its lease has ended", "G3", MEMBER,
