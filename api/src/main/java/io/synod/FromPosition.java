@@ -53,10 +53,16 @@ public final class FromPosition implements Subscription
         commands = log.subscribe(position.nextSequence() - (needsAnchor ? 1 : 0), this::onCommand);
     }
 
-    /** Returns the underlying subscription, which a thread can wait for. */
-    public Subscription source()
+    @Override
+    public long beginWait(final long nowNs)
     {
-        return commands;
+        return commands.beginWait(nowNs);
+    }
+
+    @Override
+    public void endWait()
+    {
+        commands.endWait();
     }
 
     /** Returns whether the position has passed all checks. */

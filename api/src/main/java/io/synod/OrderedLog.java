@@ -569,6 +569,17 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
+     * Has the client or node of this log close something before it closes its connections. All dependents begin to
+     * close together, and have a few seconds to finish. The default implementation does nothing.
+     *
+     * @return an action that cancels the registration; run it when the dependent has closed.
+     */
+    default Runnable closeFirst(final Dependent dependent)
+    {
+        return () -> {};
+    }
+
+    /**
      * Closes this log with all its appenders and subscriptions. Waits for running handlers to return, and at most a few
      * seconds for the callbacks of {@link #append}.
      */

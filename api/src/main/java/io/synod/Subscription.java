@@ -2,8 +2,11 @@
 package io.synod;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
+import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 
 /**
@@ -59,6 +62,52 @@ public interface Subscription extends AutoCloseable
             TimeUnit.MILLISECONDS.sleep(1);
         }
         throw new InterruptedException("interrupted while waiting for command " + nextSequence());
+    }
+
+    /**
+     * Sleeps until one of several subscriptions may have a command. Poll all of them afterwards, on the same thread. It
+     * can return early: for their timers, on an interrupt, and after {@link LockSupport#unpark}. Subscriptions that
+     * cannot wake the thread, such as named ones and those to the main log, limit the wait to a millisecond.
+     *
+     * @param timeout the longest wait.
+     */
+    static void awaitAny(final List<? extends Subscription> subscriptions, final Duration timeout)
+    {
+        final long nowNs = System.nanoTime();
+        long waitNs = TimeUnit.NANOSECONDS.convert(timeout);
+        for (int i = 0; i < subscriptions.size(); i++)
+        {
+            waitNs = Math.min(waitNs, subscriptions.get(i).beginWait(nowNs));
+        }
+        LockSupport.parkNanos(subscriptions, waitNs);
+        for (int i = 0; i < subscriptions.size(); i++)
+        {
+            subscriptions.get(i).endWait();
+        }
+    }
+
+    /**
+     * Arranges for this thread to be unparked when a command arrives. Returns how many nanoseconds it may park.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default long beginWait(final long nowNs)
+    {
+        return TimeUnit.MILLISECONDS.toNanos(1);
+    }
+
+    /**
+     * Undoes {@link #beginWait}.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default void endWait()
+    {
+        // The default wait arranges nothing.
     }
 
     /** Returns whether this subscription or its log was closed. Any thread may call this method. */

@@ -13,4 +13,23 @@ public interface CatalogLink
 
     /** As {@link io.synod.OrderedLog#queryAsync}. */
     CompletableFuture<byte[]> query(byte[] query, Consistency consistency);
+
+    /** Returns a link on which any member answers queries from its copy of the catalog, which may be out of date. */
+    default CatalogLink local()
+    {
+        return new CatalogLink()
+        {
+            @Override
+            public CompletableFuture<byte[]> submit(final byte[] command)
+            {
+                return CatalogLink.this.submit(command);
+            }
+
+            @Override
+            public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
+            {
+                return CatalogLink.this.query(query, Consistency.LOCAL);
+            }
+        };
+    }
 }

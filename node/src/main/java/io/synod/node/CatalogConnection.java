@@ -4,16 +4,14 @@ package io.synod.node;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 import io.synod.Consistency;
+import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogLink;
-import io.synod.client.AdminRequests;
-import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.futures.LogFutures;
 import io.synod.diagnosis.StatusWords;
@@ -21,18 +19,15 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
-import io.synod.transport.client.RequestOutbox;
 
 /** Connects a client or node to the catalog, which is on every node. */
 final class CatalogConnection implements CatalogLink
 {
-    private static final long SEARCH_NS = 200_000_000L;
-
     private final LogConnector connector;
     private final AtomicBoolean isSearching = new AtomicBoolean();
     private long nodes;
     /** Null before the first request. */
-    private NamedLog log;
+    private NamedLogAccess log;
 
     CatalogConnection(final LogConnector connector, final long nodes)
     {
@@ -57,7 +52,7 @@ final class CatalogConnection implements CatalogLink
     {
         try
         {
-            connector.owner.refuseIfEnded().run();
+            connector.refuseIfEnded();
             connector.owner.party().requireNamedLogs();
             return request.apply(log().futures());
         }
@@ -73,48 +68,21 @@ final class CatalogConnection implements CatalogLink
         return log == null ? 0 : log.route().lastFormation();
     }
 
-    private synchronized NamedLog log()
+    private synchronized NamedLogAccess log()
     {
         if (log == null || log.route().hasFailed())
         {
-            final LogRoute route = new LogRoute(Catalog.NAME, this::search);
+            final LogRoute route = new LogRoute(Catalog.NAME, () -> connector.askNodes(isSearching, this::onStatuses));
             route.outliveCluster();
             route.update(Catalog.ID, nodes);
-            log = connector.open(route);
+            log = connector.open(route, LogOptions.defaults(), LogConnector.LINGER_NS);
         }
         return log;
     }
 
-    /** Called while the catalog has no known leader. Asks log 0 for the nodes and their configuration. */
-    private void search()
-    {
-        if (!isSearching.compareAndSet(false, true))
-        {
-            return;
-        }
-        final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();
-        final long startNs = System.nanoTime();
-        try
-        {
-            final CompletableFuture<Void> unused = connector.futures.call(new AdminCall(
-                requests -> requests.ask(AdminRequests.ALL, SEARCH_NS, RequestOutbox::sendAskStatus,
-                    MemberStatus.class, (memberId, status) ->
-                    {
-                        statuses.put(memberId, status);
-                        return true;
-                    }),
-                client -> !client.core().admin().isWaiting() || System.nanoTime() - startNs >= SEARCH_NS))
-                .whenComplete((nothing, failure) -> onStatuses(statuses));
-        }
-        catch (final SynodException ex)
-        {
-            // The client is closing, which ends its requests.
-        }
-    }
-
+    /** Updates the route from the statuses of log 0, which are requested while the catalog has no known leader. */
     private synchronized void onStatuses(final Map<Integer, MemberStatus> statuses)
     {
-        isSearching.set(false);
         final MemberStatus newest =
             statuses.values().stream().max(Comparator.comparingInt(status -> status.epoch)).orElse(null);
         if (newest == null)

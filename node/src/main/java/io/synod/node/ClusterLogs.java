@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import io.synod.LogDescription;
@@ -22,32 +22,72 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.catalog.CatalogClient;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.CatalogLink;
 import io.synod.catalog.LogNames;
 import io.synod.client.aeron.LogRoute;
 import io.synod.failure.Reason;
 
-/** The named logs as one client or node uses them. A log is looked up again whenever it seems to have no leader. */
-final class ClusterLogs implements NamedLogs
+/** The named logs as one client or node uses them. */
+public final class ClusterLogs implements NamedLogs
 {
     private static final long LOOKUP_TIMEOUT_S = 30;
 
-    final CatalogConnection connection;
+    private final CatalogConnection connection;
     private final LogConnector connector;
     private final CatalogClient catalog;
+    private final Function<NamedLogAccess, OrderedLog> views;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-    /** {@code nodes} is the set of configured members. */
-    ClusterLogs(final LogConnector connector, final long nodes)
+    /**
+     * Does not connect yet.
+     *
+     * @param nodes the set of configured members.
+     * @param views creates the object that the application gets for a log.
+     */
+    ClusterLogs(final LogConnector connector, final long nodes, final Function<NamedLogAccess, OrderedLog> views)
     {
         this.connector = connector;
+        this.views = views;
         connection = new CatalogConnection(connector, nodes);
         catalog = new CatalogClient(connection, () -> Tokens.RANDOM.nextLong());
+    }
+
+    /** The connection to the catalog. */
+    CatalogLink link()
+    {
+        return connection;
+    }
+
+    /** Lists the logs from any member's replica of the catalog, which needs no leader but may be out of date. */
+    public CompletableFuture<List<CatalogEntry>> listLocal(final String prefix)
+    {
+        return new CatalogClient(connection.local(), () -> 0).list(prefix);
+    }
+
+    /** Lists the logs with their placement. Waits for the catalog's leader. */
+    public CompletableFuture<List<CatalogEntry>> listEntries(final String prefix)
+    {
+        return catalog.list(prefix);
+    }
+
+    /** Opens a listed log without a lookup, and without caching it. */
+    public OrderedLog openListed(final CatalogEntry entry)
+    {
+        final RouteTracker tracker = new RouteTracker(
+            catalog, entry, gone -> gone.fail(Reason.NO_SUCH_LOG, "the log '" + gone.name() + "' was dropped"));
+        return open(tracker.route, entry.options());
+    }
+
+    /** Opens the log at the end of a route. Its options decide how subscriptions read it. */
+    public OrderedLog open(final LogRoute route, final LogOptions options)
+    {
+        return views.apply(connector.open(route, options, LogConnector.LINGER_NS));
     }
 
     @Override
     public OrderedLog log(final String name)
     {
-        final NamedLog cached = cached(name);
+        final OrderedLog cached = cached(name);
         if (cached != null)
         {
             return cached;
@@ -81,12 +121,12 @@ final class ClusterLogs implements NamedLogs
     @Override
     public CompletableFuture<OrderedLog> logAsync(final String name)
     {
-        final NamedLog cached = cached(name);
+        final OrderedLog cached = cached(name);
         return cached != null ?
             CompletableFuture.completedFuture(cached) : catalog.awaitCreation(name).thenApply(this::open);
     }
 
-    private NamedLog cached(final String name)
+    private OrderedLog cached(final String name)
     {
         final Known log = name == null ? null : known.get(name);
         if (log == null)
@@ -201,15 +241,13 @@ final class ClusterLogs implements NamedLogs
     private final class Known
     {
         private final LogRoute route;
-        private final NamedLog log;
+        private final OrderedLog log;
         private final long catalogFormation = connection.formation();
-        private final AtomicBoolean isLookingUp = new AtomicBoolean();
 
         Known(final CatalogEntry entry)
         {
-            route = new LogRoute(entry.name(), this::lookUp);
-            route.update(entry.id(), entry.nodes());
-            log = connector.open(route, entry.options());
+            route = new RouteTracker(catalog, entry, gone -> forgetBefore(gone.name(), gone.id() + 1)).route;
+            log = open(route, entry.options());
         }
 
         /** The route of a dropped log fails too, but it does not stay in the map. */
@@ -230,26 +268,6 @@ final class ClusterLogs implements NamedLogs
                     "again, call log(\"" + route.name() + "\") to use the new one");
             }
             return route.id() < id;
-        }
-
-        private void lookUp()
-        {
-            if (!isLookingUp.compareAndSet(false, true))
-            {
-                return;
-            }
-            final CompletableFuture<?> unused = catalog.find(route.name()).whenComplete((found, failure) ->
-            {
-                isLookingUp.set(false);
-                if (failure == null && found.isPresent() && found.get().id() == route.id())
-                {
-                    route.update(route.id(), found.get().nodes());
-                }
-                else if (failure == null)
-                {
-                    forgetBefore(route.name(), route.id() + 1);
-                }
-            });
         }
     }
 

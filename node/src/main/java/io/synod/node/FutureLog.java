@@ -6,14 +6,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
+import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.Dependent;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
+import io.synod.Querier;
 import io.synod.Start;
 import io.synod.Subscription;
-import io.synod.client.aeron.ClientConnection;
+import io.synod.annotation.Internal;
 import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.Party.Right;
 
@@ -25,24 +28,70 @@ public abstract class FutureLog implements OrderedLog
         // Only this package extends it.
     }
 
-    /** Set once, before this object is published. */
-    abstract LogFutures futures();
+    abstract LogAccess access();
 
-    abstract LogConnector connector();
-
-    /** Opens a connection to this log. */
-    ClientConnection newConnection()
+    /**
+     * Returns the connections and rights behind a log, for the tools.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    public static LogAccess accessOf(final FutureLog log)
     {
-        return connector().channels.newConnection();
+        return log.access();
+    }
+
+    LogFutures futures()
+    {
+        return access().futures();
+    }
+
+    private void require(final Right right)
+    {
+        access().require(right);
     }
 
     /** Throws if this process may not read the log. */
-    abstract Starts starts();
-
-    /** Throws if this process's credentials lack a right. */
-    void require(final Right right)
+    Starts starts()
     {
-        // A member may do everything.
+        return access().starts(this);
+    }
+
+    @Override
+    public Appender newAppender()
+    {
+        return access().newAppender();
+    }
+
+    @Override
+    public Appender newSubmitter()
+    {
+        return access().newSubmitter();
+    }
+
+    @Override
+    public Querier newQuerier()
+    {
+        return access().newQuerier();
+    }
+
+    @Override
+    public Runnable closeFirst(final Dependent dependent)
+    {
+        return access().connector().handles().closeFirst(dependent);
+    }
+
+    @Override
+    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    {
+        return access().subscribe(this, fromSequence, handler);
+    }
+
+    @Override
+    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
+    {
+        return access().subscribe(this, name, fromSequence, handler);
     }
 
     @Override
@@ -90,8 +139,7 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
     {
-        require(Right.APPEND);
-        return connector().openProducer(name, options, this::newConnection);
+        return access().openProducer(name, options);
     }
 
     @Override

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import org.agrona.concurrent.IdleStrategy;
+
 import io.synod.LogOptions;
-import io.synod.LogProducer;
-import io.synod.ProducerOptions;
 import io.synod.SynodException;
-import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.AdminCall;
@@ -19,39 +21,27 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
+import io.synod.failure.Reason;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.keys.Party;
 
-/**
- * Opens named logs over the channels and threads of one client or node. Thread-safe.
- *
- * @hidden
- */
-@SuppressWarnings("InvalidBlockTag")
-@Internal
-public final class LogConnector
+/** The channels, threads and open handles of one client or node, which all of its logs share. Thread-safe. */
+final class LogConnector
 {
     /** A session costs two entries, so it outlasts short pauses. */
-    private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long NODE_SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /**
      * How a client or node connects.
      *
-     * @param nearest       the member in this process, or {@link io.synod.client.Members#NOBODY}.
-     * @param config        describes the client for {@link ClusterAdmin#config}.
-     * @param refuseIfEnded throws if the client or node is closed, or has stopped.
-     * @param fault         the fault that has stopped the node; null while it runs, and for a client.
+     * @param name    names it in error messages.
+     * @param nearest the member in this process, or {@link io.synod.client.Members#NOBODY}.
+     * @param fault   the fault that has stopped the node; null while it runs, and for a client.
      */
     record Owner(
-        Party party,
-        ClientTimes times,
-        int nearest,
-        int maxCommandLength,
-        Supplier<ClientConfig> config,
-        Runnable refuseIfEnded,
-        Supplier<Throwable> fault)
+        String name, Party party, ClientTimes times, int nearest, int maxCommandLength, Supplier<Throwable> fault)
     {
     }
 
@@ -60,90 +50,98 @@ public final class LogConnector
     final LogHandles handles;
     /** The futures of log 0. */
     final LogFutures futures;
+    private final LogAccess main = new LogAccess(this);
     private final AtomicBoolean isSearching = new AtomicBoolean();
 
-    LogConnector(final Owner owner, final SharedChannels channels, final LogHandles handles, final LogFutures futures)
+    /** {@code idleStrategies} is for the thread that polls the futures' connections. */
+    LogConnector(final Owner owner, final SharedChannels channels, final Supplier<IdleStrategy> idleStrategies)
     {
         this.owner = owner;
         this.channels = channels;
-        this.handles = handles;
-        this.futures = futures;
-        channels.searchNodesWith(this::searchNodes);
+        handles = new LogHandles(owner.name());
+        futures = new LogFutures(main::newClient, idleStrategies, this::refuseIfEnded);
+        // A status comes with the list of nodes, and the channels then connect to the new ones.
+        channels.searchNodesWith(() -> askNodes(isSearching, statuses -> {}));
     }
 
-    /** Returns the connector of a client. */
-    public static LogConnector of(final SynodClient client)
+    LogAccess main()
     {
-        return client.connector();
+        return main;
     }
 
-    /** Returns the connector of a node. */
-    public static LogConnector of(final SynodNode node)
+    LogHandles handles()
     {
-        return node.connector();
+        return handles;
     }
 
     /**
-     * Returns a handle for a named log. This sends nothing and does not block. The handle ends with the client or node,
-     * or when its route fails.
+     * Opens a named log without sending anything. It ends with the client or node, or when its route fails.
+     *
+     * @param lingerNs how long the futures' connection stays open without a request.
      */
-    public NamedLog open(final LogRoute route)
-    {
-        return open(route, LINGER_NS);
-    }
-
-    /** Like {@link #open(LogRoute)}, for a log whose subscriptions depend on its kind of state machine. */
-    NamedLog open(final LogRoute route, final LogOptions options)
-    {
-        return open(route, options.machine().orElse(null), LINGER_NS);
-    }
-
-    NamedLog open(final LogRoute route, final long lingerNs)
-    {
-        return open(route, null, lingerNs);
-    }
-
-    private NamedLog open(final LogRoute route, final String machine, final long lingerNs)
+    NamedLogAccess open(final LogRoute route, final LogOptions options, final long lingerNs)
     {
         route.belongTo(channels);
-        return new NamedLog(this, route, machine, lingerNs);
+        return new NamedLogAccess(this, route, options.machine().orElse(null), lingerNs);
     }
 
-    /** Opens a producer for the log that the connections go to. */
-    CompletableFuture<LogProducer> openProducer(
-        final String name, final ProducerOptions options, final Supplier<ClientConnection> connections)
+    RemoteClient newClient(final ClientConnection connection)
     {
-        owner.refuseIfEnded().run();
-        return futures.openProducer(name, options, () -> handles.keep(RemoteClient.over(connections.get().carried(),
-            owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault())), LINGER_NS);
+        return handles.keep(RemoteClient.over(
+            connection, owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault()));
     }
 
-    /** Asks log 0 for a status, which comes with the list of nodes. The channels then connect to the new ones. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The search is repeated for as long as a node is unknown.
-    private void searchNodes()
+    /** Throws if the client or node is closed, or has stopped. */
+    void refuseIfEnded()
     {
-        if (!isSearching.compareAndSet(false, true))
+        handles.refuseIfClosed();
+        final Throwable fault = owner.fault().get();
+        if (fault != null)
+        {
+            throw new SynodException(
+                Reason.FAULTED, owner.name() + " has stopped because of a fault: " + fault.getMessage(), fault);
+        }
+    }
+
+    /**
+     * Asks the members of log 0 for their status, unless the caller's previous request is still running.
+     *
+     * @param isAsking   true while the caller's request is running.
+     * @param onStatuses gets the statuses that have arrived after a short time, by member id.
+     */
+    void askNodes(final AtomicBoolean isAsking, final Consumer<Map<Integer, MemberStatus>> onStatuses)
+    {
+        if (!isAsking.compareAndSet(false, true))
         {
             return;
         }
+        final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();
         final long startNs = System.nanoTime();
         try
         {
-            futures.call(new AdminCall(
-                requests -> requests.ask(AdminRequests.ALL, NODE_SEARCH_NS, RequestOutbox::sendAskStatus,
-                MemberStatus.class, (memberId, status) -> true),
-                client -> !client.core().admin().isWaiting() || System.nanoTime() - startNs >= NODE_SEARCH_NS))
-                .whenComplete((nothing, failure) -> isSearching.set(false));
+            final CompletableFuture<Void> unused = futures.call(new AdminCall(
+                requests -> requests.ask(AdminRequests.ALL, SEARCH_NS, RequestOutbox::sendAskStatus,
+                    MemberStatus.class, (memberId, status) ->
+                    {
+                        statuses.put(memberId, status);
+                        return true;
+                    }),
+                client -> !client.core().admin().isWaiting() || System.nanoTime() - startNs >= SEARCH_NS))
+                .whenComplete((nothing, failure) ->
+                {
+                    isAsking.set(false);
+                    onStatuses.accept(statuses);
+                });
         }
         catch (final SynodException ex)
         {
-            // The client is closing, and needs no nodes.
+            // The client is closing, which ends its requests.
         }
     }
 
-    /** Runs a request to any log on its client's I/O thread, as {@link NamedLog#call} does. */
-    public static CompletableFuture<Void> call(final FutureLog log, final AdminCall call)
+    /** Closes all handles and futures, once, and then {@code rest}, which may be null. */
+    void close(final AutoCloseable rest)
     {
-        return log.futures().call(call);
+        handles.close(futures, rest);
     }
 }

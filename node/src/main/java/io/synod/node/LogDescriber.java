@@ -17,7 +17,6 @@ import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
-import io.synod.Consistency;
 import io.synod.LogDescription;
 import io.synod.ReplicaInfo;
 import io.synod.SynodException;
@@ -46,22 +45,6 @@ final class LogDescriber
 
     private record Listing(List<CatalogEntry> entries, boolean isCurrent)
     {
-    }
-
-    /** Lets any member answer from its copy of the catalog. */
-    private record LocalLink(CatalogLink link) implements CatalogLink
-    {
-        @Override
-        public CompletableFuture<byte[]> submit(final byte[] command)
-        {
-            return link.submit(command);
-        }
-
-        @Override
-        public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
-        {
-            return link.query(query, Consistency.LOCAL);
-        }
     }
 
     private final LogConnector connector;
@@ -108,7 +91,7 @@ final class LogDescriber
             if (!found.isDone())
             {
                 // The first wait may have been spent on connecting, so the leader gets as long again.
-                final CompletableFuture<Boolean> unused = lookup.apply(new CatalogClient(new LocalLink(link), () -> 0))
+                final CompletableFuture<Boolean> unused = lookup.apply(new CatalogClient(link.local(), () -> 0))
                     .thenApplyAsync(copy -> !copy.isEmpty() && found.complete(new Listing(copy, false)), later);
             }
         });
@@ -182,7 +165,7 @@ final class LogDescriber
         route.update(entry.id(), entry.nodes());
         final long awaited = entry.actual().members() & ~(entry.absent() & entry.actual().voters()) & running();
         final Map<Integer, MemberStatus> statuses = new ConcurrentHashMap<>();
-        return connector.open(route, 0).call(ask(statuses, waitedNs -> areAllIn(statuses, awaited)))
+        return connector.open(route, entry.options(), 0).call(ask(statuses, waitedNs -> areAllIn(statuses, awaited)))
             .thenComposeAsync(asked ->
             {
                 descriptions[index] = new LogDescription(entry.info(), replicasOf(entry, statuses), listing.isCurrent);

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.Dependent;
 import io.synod.SynodException;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
 import io.synod.handle.CloseOnce;
 import io.synod.handle.Closing;
-import io.synod.handle.Dependent;
 import io.synod.handle.Handle;
 import io.synod.handle.OpenHandles;
 

@@ -2,18 +2,16 @@
 package io.synod.node;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
+import io.synod.LogProducer;
 import io.synod.OrderedLog;
-import io.synod.Querier;
+import io.synod.ProducerOptions;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.RemoteClient;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.LoopPolling;
 import io.synod.failure.Reason;
@@ -44,7 +42,6 @@ public final class LoopLog extends FutureLog
 
     private final SynodNode node;
     private final PollingThreads threads;
-    private final Consumer<Handle> onClose;
     private final Handle kept = new Kept();
     private final LoopPolling polling;
     private final Runnable wake;
@@ -53,21 +50,15 @@ public final class LoopLog extends FutureLog
     private final LogFutures futures;
     private volatile boolean isClosed;
 
-    /** Starts listening for responses. The parameters are as for {@link LogFutures}. */
-    LoopLog(
-        final SynodNode node,
-        final Supplier<RemoteClient> clients,
-        final ScheduledExecutorService loop,
-        final PollingThreads threads,
-        final Consumer<Handle> onClose)
+    /** Starts listening for responses. */
+    LoopLog(final SynodNode node, final ScheduledExecutorService loop, final PollingThreads threads)
     {
         this.node = node;
         this.threads = threads;
-        this.onClose = onClose;
         polling = new LoopPolling(loop);
         wake = polling::wake;
         isTold = threads.tell(wake);
-        futures = isTold ? new LogFutures(clients, polling, this::refuseIfClosed) : node.futures();
+        futures = isTold ? new LogFutures(node.access()::newClient, polling, this::refuseIfClosed) : node.futures();
         if (isTold)
         {
             node.onFault(() -> futures.onFault(node.fault()));
@@ -106,17 +97,17 @@ public final class LoopLog extends FutureLog
     }
 
     @Override
-    Starts starts()
+    LogAccess access()
     {
-        return node.starts();
+        return node.access();
     }
 
     /** Producers use the node's threads. */
     @Override
-    LogConnector connector()
+    public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
     {
         refuseIfClosed();
-        return node.connector();
+        return node.openProducer(name, options);
     }
 
     @Override
@@ -126,33 +117,9 @@ public final class LoopLog extends FutureLog
     }
 
     @Override
-    public Appender newAppender()
-    {
-        return node.newAppender();
-    }
-
-    @Override
-    public Appender newSubmitter()
-    {
-        return node.newSubmitter();
-    }
-
-    @Override
-    public Querier newQuerier()
-    {
-        return node.newQuerier();
-    }
-
-    @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         return node.subscribe(fromSequence, handler);
-    }
-
-    @Override
-    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
-    {
-        return node.subscribe(name, fromSequence, handler);
     }
 
     @Override
@@ -173,6 +140,6 @@ public final class LoopLog extends FutureLog
             futures.awaitCallbacks();
             threads.forget(wake);
         }
-        onClose.accept(kept);
+        access().connector().handles().remove(kept);
     }
 }

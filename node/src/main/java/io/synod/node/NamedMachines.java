@@ -127,7 +127,7 @@ final class NamedMachines
             if (command != null)
             {
                 last = logs.logAsync(log.plan().name()).thenCompose(found ->
-                    ((NamedLog)found).route().id() == log.plan().id() ?
+                    found.logId() == log.plan().id() ?
                         found.appendAsync(command) : CompletableFuture.completedFuture(0L));
             }
         }

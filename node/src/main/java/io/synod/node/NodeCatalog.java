@@ -51,7 +51,7 @@ final class NodeCatalog implements AutoCloseable
         thread = runner;
         imports = new ReplicaImports(host.context().node(), host.heap(), logs, id -> catalog().isDropped(id));
         replicas = new HostedReplicas(memberId, site, host, imports, wake);
-        agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.connection,
+        agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.link(),
             wake, System.nanoTime());
     }
 

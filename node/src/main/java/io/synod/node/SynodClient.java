@@ -1,26 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import org.agrona.concurrent.IdleStrategy;
-
-import io.synod.Appender;
-import io.synod.CommandHandler;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.Querier;
-import io.synod.Subscription;
-import io.synod.client.AdminRequests;
 import io.synod.client.Members;
-import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.RemoteQuerier;
-import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.aeron.SharedChannels;
-import io.synod.client.futures.LogFutures;
 import io.synod.transport.keys.KeyFile;
-import io.synod.transport.keys.Party;
-import io.synod.transport.keys.Party.Right;
 
 /**
  * A client of a cluster that runs in other processes.
@@ -33,11 +19,6 @@ import io.synod.transport.keys.Party.Right;
 public final class SynodClient extends FutureLog
 {
     private final ClientConfig config;
-    private final Party party;
-    private final PollingThreads threads;
-    private final SharedChannels channels;
-    private final LogHandles handles = new LogHandles("the client");
-    private final LogFutures futures = new LogFutures(this::newClient, this::newIdleStrategy, handles::refuseIfClosed);
     private final LogConnector connector;
     private final ClusterLogs logs;
     /** Created on first use. */
@@ -46,14 +27,15 @@ public final class SynodClient extends FutureLog
     private SynodClient(final ClientConfig config)
     {
         this.config = config;
-        party = KeyFile.partyOf(config.transport().keys());
-        threads = PollingThreads.ofClient(config.transport());
-        channels = new SharedChannels(
+        final LogConnector.Owner owner = new LogConnector.Owner("the client",
+            KeyFile.partyOf(config.transport().keys()), config.times(), Members.NOBODY, config.maxCommandLength(),
+            () -> null);
+        final PollingThreads threads = PollingThreads.ofClient(config.transport());
+        final SharedChannels channels = new SharedChannels(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);
         channels.probeSilentMembers(config.clusterName());
-        connector = new LogConnector(new LogConnector.Owner(party, config.times(), Members.NOBODY,
-            config.maxCommandLength(), () -> config, handles::refuseIfClosed, () -> null), channels, handles, futures);
-        logs = new ClusterLogs(connector, config.members().members());
+        connector = new LogConnector(owner, channels, () -> IdleMode.BACKOFF.newStrategy(threads));
+        logs = new ClusterLogs(connector, config.members().members(), NamedLog::new);
     }
 
     /**
@@ -82,66 +64,9 @@ public final class SynodClient extends FutureLog
     }
 
     @Override
-    void require(final Right right)
+    LogAccess access()
     {
-        party.require(right);
-    }
-
-    @Override
-    public Appender newAppender()
-    {
-        party.requireLog(Right.APPEND);
-        return newClient().asAppender();
-    }
-
-    @Override
-    public Appender newSubmitter()
-    {
-        require(Right.APPEND);
-        return newClient().asSubmitter();
-    }
-
-    @Override
-    public Querier newQuerier()
-    {
-        require(Right.READ);
-        return new RemoteQuerier(newClient().tended());
-    }
-
-    private IdleStrategy newIdleStrategy()
-    {
-        return IdleMode.BACKOFF.newStrategy(threads);
-    }
-
-    private RemoteClient newClient()
-    {
-        return handles.keep(RemoteClient.over(channels.newConnection(), config.times(), Members.NOBODY,
-            config.maxCommandLength(), handles::remove, () -> null));
-    }
-
-    @Override
-    Starts starts()
-    {
-        party.requireLog(Right.READ);
-        return new Starts(this, this::newClient, AdminRequests.ALL, Starts.TIMEOUT);
-    }
-
-    @Override
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
-    {
-        SubscriptionNames.check(fromSequence);
-        party.requireLog(Right.READ);
-        return handles.keep(
-            new RemoteSubscription(channels.newConnection(), config.times(), fromSequence, handler, handles::remove));
-    }
-
-    @Override
-    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
-    {
-        SubscriptionNames.check(name, fromSequence);
-        party.requireLog(Right.READ);
-        return handles.keep(new NamedSubscription(channels.newConnection(), config.times(), name, fromSequence,
-            from -> subscribe(from, handler), null, handles::remove, () -> null));
+        return connector.main();
     }
 
     /**
@@ -152,10 +77,10 @@ public final class SynodClient extends FutureLog
      */
     public synchronized ClusterAdmin admin()
     {
-        handles.refuseIfClosed();
+        connector.refuseIfEnded();
         if (admin == null)
         {
-            admin = new ClusterAdmin(config, futures);
+            admin = new ClusterAdmin(config, futures());
         }
         return admin;
     }
@@ -184,25 +109,13 @@ public final class SynodClient extends FutureLog
      */
     public ClusterAdmin admin(final String logName)
     {
-        return ((NamedLog)logs.log(logName)).admin();
-    }
-
-    @Override
-    LogConnector connector()
-    {
-        return connector;
-    }
-
-    @Override
-    LogFutures futures()
-    {
-        return futures;
+        return ((NamedLog)logs.log(logName)).admin(config);
     }
 
     /** False once {@link #close} has begun. */
     boolean isOpen()
     {
-        return !handles.isClosed();
+        return !connector.handles().isClosed();
     }
 
     /**
@@ -213,6 +126,6 @@ public final class SynodClient extends FutureLog
     @Override
     public void close()
     {
-        handles.close(futures, null);
+        connector.close(null);
     }
 }

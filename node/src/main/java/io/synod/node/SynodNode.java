@@ -15,25 +15,18 @@ import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 
-import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.MachineKind;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
-import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.PollingThreads;
-import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.RemoteQuerier;
-import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.aeron.SharedChannels;
-import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.http.MemberNumbers;
@@ -71,11 +64,7 @@ public final class SynodNode extends FutureLog
     /** Null without the option {@code http}. */
     private final MemberPages pages;
     private final ClusterWatch watch;
-    /** Shared by all appenders of this node. */
-    private final SharedChannels channels;
-    private final LogHandles handles;
     private final PollingThreads threads;
-    private final LogFutures futures;
     private final LogConnector connector;
     private final ClusterLogs logs;
     private final List<Consumer<MetricVisitor>> addedMetrics = new CopyOnWriteArrayList<>();
@@ -92,18 +81,15 @@ public final class SynodNode extends FutureLog
         config = setup.config();
         listen = setup.listenAddress();
         this.process = process;
-        handles = new LogHandles("the node of member " + config.memberId());
         threads = PollingThreads.ofNode(process.driver());
-        channels = SharedChannels.ofNode(process.driver(), config.transport(), config.members(), listen,
-            config.clientIdentity(), threads);
-        futures = new LogFutures(
-            this::newClient, () -> config.idleMode().newStrategy(threads), this::refuseIfEnded);
-        connector = new LogConnector(new LogConnector.Owner(Party.MEMBER, ClientTimes.defaults(), config.memberId(),
-            config.limits().maxCommandLength(), this::clientConfig, this::refuseIfEnded, process::fault),
-            channels, handles, futures);
-        logs = new ClusterLogs(connector, config.members().members());
+        final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + config.memberId(), Party.MEMBER,
+            ClientTimes.defaults(), config.memberId(), config.limits().maxCommandLength(), process::fault);
+        final SharedChannels channels = SharedChannels.ofNode(
+            process.driver(), config.transport(), config.members(), listen, config.clientIdentity(), threads);
+        connector = new LogConnector(owner, channels, () -> config.idleMode().newStrategy(threads));
+        logs = new ClusterLogs(connector, config.members().members(), NamedLog::new);
         process.onFault(() -> process.member().onFault(process.fault()));
-        process.onFault(() -> futures.onFault(process.fault()));
+        process.onFault(() -> futures().onFault(process.fault()));
     }
 
     /**
@@ -196,7 +182,7 @@ public final class SynodNode extends FutureLog
         if (machine != null && machine.limit() != null)
         {
             node.process.onLook(
-                new StateUpkeep(machine.limit(), node.futures, node.process.member().metrics().alarms()));
+                new StateUpkeep(machine.limit(), node.futures(), node.process.member().metrics().alarms()));
         }
         return node;
     }
@@ -227,76 +213,27 @@ public final class SynodNode extends FutureLog
         return MemberPages.open(config.memberId(), config.clusterName(), setup.http(), hosts, setup.live().logLevel());
     }
 
-    @Override
-    public Appender newAppender()
-    {
-        return newClient().asAppender();
-    }
-
-    @Override
-    public Appender newSubmitter()
-    {
-        return newClient().asSubmitter();
-    }
-
-    @Override
-    public Querier newQuerier()
-    {
-        return new RemoteQuerier(newClient().tended());
-    }
-
     /** As {@link LoopLog#on}. */
     LoopLog onLoop(final ScheduledExecutorService loop)
     {
-        refuseIfEnded();
-        final LoopLog log = new LoopLog(this, this::newClient, loop, threads, handles::remove);
-        handles.keep(log.kept());
+        connector.refuseIfEnded();
+        final LoopLog log = new LoopLog(this, loop, threads);
+        connector.handles().keep(log.kept());
         return log;
-    }
-
-    private RemoteClient newClient()
-    {
-        refuseIfEnded();
-        return handles.keep(RemoteClient.over(channels.newConnection(), ClientTimes.defaults(), config.memberId(),
-            config.limits().maxCommandLength(), handles::remove, process::fault));
-    }
-
-    @Override
-    Starts starts()
-    {
-        return new Starts(this, this::newClient, config.memberId(), Starts.TIMEOUT);
     }
 
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);
-        handles.refuseIfClosed();
+        connector.handles().refuseIfClosed();
         return process.member().subscribe(fromSequence, handler);
     }
 
     @Override
-    public Subscription subscribe(final String name, final long fromSequence, final CommandHandler handler)
+    LogAccess access()
     {
-        SubscriptionNames.check(name, fromSequence);
-        refuseIfEnded();
-        return handles.keep(new NamedSubscription(channels.newConnection(), ClientTimes.defaults(), name, fromSequence,
-            from -> subscribe(from, handler),
-            from -> new RemoteSubscription(
-                channels.newConnection(), ClientTimes.defaults(), from, handler, closed -> {}),
-            handles::remove, process::fault));
-    }
-
-    private void refuseIfEnded()
-    {
-        handles.refuseIfClosed();
-        final Throwable fault = fault();
-        if (fault != null)
-        {
-            throw new SynodException(Reason.FAULTED,
-                "the node of member " + config.memberId() + " has stopped because of a fault: " +
-                fault.getMessage(), fault);
-        }
+        return connector.main();
     }
 
     /**
@@ -307,10 +244,10 @@ public final class SynodNode extends FutureLog
      */
     public synchronized ClusterAdmin admin()
     {
-        refuseIfEnded();
+        connector.refuseIfEnded();
         if (admin == null)
         {
-            admin = new ClusterAdmin(clientConfig(), futures);
+            admin = new ClusterAdmin(clientConfig(), futures());
         }
         return admin;
     }
@@ -339,19 +276,7 @@ public final class SynodNode extends FutureLog
      */
     public ClusterAdmin admin(final String logName)
     {
-        return ((NamedLog)logs.log(logName)).admin();
-    }
-
-    @Override
-    LogConnector connector()
-    {
-        return connector;
-    }
-
-    @Override
-    LogFutures futures()
-    {
-        return futures;
+        return ((NamedLog)logs.log(logName)).admin(clientConfig());
     }
 
     /**
@@ -390,7 +315,7 @@ public final class SynodNode extends FutureLog
     @Override
     public boolean awaitLeader(final Duration timeout) throws InterruptedException
     {
-        return LeaderWait.await(this::leaderBallot, this::refuseIfEnded, TimeUnit.NANOSECONDS.convert(timeout));
+        return LeaderWait.await(this::leaderBallot, connector::refuseIfEnded, TimeUnit.NANOSECONDS.convert(timeout));
     }
 
     /**
@@ -492,7 +417,7 @@ public final class SynodNode extends FutureLog
         {
             throw new IllegalArgumentException("sequence=" + sequence + " must be >= 1");
         }
-        handles.refuseIfClosed();
+        connector.handles().refuseIfClosed();
         process.member().releaseThrough(Math.min(sequence, FieldRules.MAX_SLOT));
     }
 
@@ -524,7 +449,7 @@ public final class SynodNode extends FutureLog
      */
     public String metrics()
     {
-        handles.refuseIfClosed();
+        connector.handles().refuseIfClosed();
         return MemberPages.metrics(this::visitAll);
     }
 
@@ -536,7 +461,7 @@ public final class SynodNode extends FutureLog
     @Internal
     public void visitMetrics(final MetricVisitor visitor)
     {
-        handles.refuseIfClosed();
+        connector.handles().refuseIfClosed();
         visitAll(visitor);
     }
 
@@ -592,7 +517,7 @@ public final class SynodNode extends FutureLog
      */
     public synchronized List<String> reload(final NodeSetup changed)
     {
-        handles.refuseIfClosed();
+        connector.handles().refuseIfClosed();
         final List<Change> changes = setup.values().changesTo(changed.values(), NodeOptions.ofMember());
         setup = setup.reloadedFrom(changed);
         process.use(setup.live());
@@ -641,6 +566,6 @@ public final class SynodNode extends FutureLog
                 "the node of member " + config.memberId() + " cannot be closed from " +
                 "inside a handler of its subscriptions or its state machine: use another thread");
         }
-        handles.close(futures, () -> Closing.closeAll(catalog, watch, process, pages));
+        connector.close(() -> Closing.closeAll(catalog, watch, process, pages));
     }
 }

@@ -28,7 +28,6 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.aeron.LogRoute;
-import io.synod.client.aeron.RemoteSubscription;
 import io.synod.failure.Reason;
 import io.synod.member.Metric;
 import io.synod.node.HostedLogs.Numbers;
@@ -59,7 +58,6 @@ final class NamedLogClientTest
     private static HostedLogs nodes;
 
     private final SynodClient client = SynodClient.builder(nodes.members).connect();
-    private final LogConnector logs = LogConnector.of(client);
 
     @BeforeAll
     static void start()
@@ -80,9 +78,19 @@ final class NamedLogClientTest
         client.close();
     }
 
+    private static NamedLog open(final SynodClient through, final LogRoute route)
+    {
+        return (NamedLog)((ClusterLogs)through.logs()).open(route, LogOptions.defaults());
+    }
+
+    private ClusterAdmin adminOf(final NamedLog log)
+    {
+        return log.admin(client.admin().config());
+    }
+
     private NamedLog newLog(final long replicas)
     {
-        return logs.open(nodes.create(IDS.incrementAndGet(), replicas));
+        return open(client, nodes.create(IDS.incrementAndGet(), replicas));
     }
 
     /** Appends the numbers from 1, and does not wait. */
@@ -115,7 +123,7 @@ final class NamedLogClientTest
     {
         final NamedLog log = newLog(ALL);
         assertEquals(1, resultOf(log.appendAsync(command(1, Long.BYTES))));
-        final int id = log.route().id();
+        final int id = log.logId();
         await("all take part", () -> nodes.metric(0, id, Metric.DECIDED_THROUGH) > 0);
 
         await("the epoch ends", () -> nodes.endEpoch(id, 1) == 2);
@@ -127,7 +135,7 @@ final class NamedLogClientTest
     @Test
     void aNamedLogIsAnOrdinaryLog() throws Exception
     {
-        final NamedLog log = logs.open(
+        final NamedLog log = open(client,
             nodes.create(IDS.incrementAndGet(), "counted", 0b110, LogOptions.defaults().withMachine("counter")));
         final Numbers fromNow = new Numbers();
         final Numbers named = new Numbers();
@@ -152,9 +160,9 @@ final class NamedLogClientTest
         assertArrayEquals(command(3, 8), resultOf(log.query(new byte[1], Consistency.LINEARIZABLE)));
         assertEquals(List.of(2L), fromNow.all);
         assertEquals(numbers(3), named.all);
-        assertEquals(4, log.admin().subscriptions(PATIENCE).orElseThrow().get(0).nextSequence());
+        assertEquals(4, adminOf(log).subscriptions(PATIENCE).orElseThrow().get(0).nextSequence());
         assertEquals(List.of(1, 2),
-            log.admin().status(PATIENCE).stream().map(answer -> answer.address().memberId()).toList());
+            adminOf(log).status(PATIENCE).stream().map(answer -> answer.address().memberId()).toList());
         assertEquals(3, client.admin().status(PATIENCE).size(), "the log's members are not the cluster's");
     }
 
@@ -169,7 +177,7 @@ final class NamedLogClientTest
         all.forEach(log -> flood(log, 10, 8));
         await("all commands", () ->
         {
-            RemoteSubscription.awaitAny(subscriptions, Long.MAX_VALUE);
+            Subscription.awaitAny(subscriptions, Duration.ofDays(1));
             subscriptions.forEach(subscription -> subscription.poll(3));
             return read.all.size() == 120;
         });
@@ -182,7 +190,7 @@ final class NamedLogClientTest
     void anUnusedLogHasNeitherSessionNorConnection() throws Exception
     {
         final LogRoute route = nodes.create(IDS.incrementAndGet(), 0b001);
-        final NamedLog log = logs.open(route, 1);
+        final NamedLog log = new NamedLog(client.access().connector().open(route, LogOptions.defaults(), 1));
 
         for (long number = 1; number <= 3; number++)
         {
@@ -202,7 +210,7 @@ final class NamedLogClientTest
         final LogRoute route = new LogRoute(known.name(), () -> lost.complete(null));
         try (SynodClient partial = SynodClient.builder(nodes.members.split(",", -1)[0]).connect())
         {
-            final NamedLog log = LogConnector.of(partial).open(route);
+            final NamedLog log = open(partial, route);
             final Subscription subscription = log.subscribe(1, new Numbers());
             final CompletableFuture<Long> sequence = log.append(command(1, 8));
 
@@ -223,16 +231,16 @@ final class NamedLogClientTest
         final Appender appender = log.newAppender();
         final Subscription subscription = log.subscribe(1, new Numbers());
         assertEquals(1, resultOf(log.append(command(1, 8))));
-        nodes.delete(1, log.route().id());
+        nodes.delete(1, log.logId());
         final CompletableFuture<Long> waiting = log.append(command(2, 8));
 
-        log.route().fail(Reason.NO_SUCH_LOG, "it was dropped");
+        log.access().route().fail(Reason.NO_SUCH_LOG, "it was dropped");
 
         for (final Executable use : List.<Executable>of(
             waiting::join,
             () -> log.append(command(3, 8)).join(),
             () -> log.query(new byte[1], Consistency.LINEARIZABLE).join(),
-            () -> log.admin().leader(PATIENCE),
+            () -> adminOf(log).leader(PATIENCE),
             () -> appender.poll(TestCluster.NOBODY),
             () -> subscription.poll(1, PATIENCE),
             log::newAppender))
@@ -249,9 +257,9 @@ final class NamedLogClientTest
     {
         final NamedLog stuck = newLog(0b011);
         resultOf(stuck.append(command(0, 8)));
-        final int leader = Ballot.memberId(stuck.admin().leader(PATIENCE).orElseThrow().leaderBallot);
+        final int leader = Ballot.memberId(adminOf(stuck).leader(PATIENCE).orElseThrow().leaderBallot);
         final NamedLog other = newLog(MemberSet.of(leader));
-        nodes.delete(1 - leader, stuck.route().id());
+        nodes.delete(1 - leader, stuck.logId());
 
         final List<CompletableFuture<Long>> waiting = flood(stuck, 1000, 16 << 10);
 
@@ -296,7 +304,7 @@ final class NamedLogClientTest
     void aSubscriptionOutlivesTheReplicaThatServesIt() throws Exception
     {
         final NamedLog log = newLog(ALL);
-        final int id = log.route().id();
+        final int id = log.logId();
         final Subscription subscription = log.subscribe(1, new Numbers());
         resultOf(log.append(command(1, 8)));
         read(subscription, 1);

@@ -79,7 +79,7 @@ final class NamedLogCredentialsTest
 
     private static NamedLog open(final SynodClient client, final LogRoute route)
     {
-        return LogConnector.of(client).open(route);
+        return (NamedLog)((ClusterLogs)client.logs()).open(route, LogOptions.defaults());
     }
 
     private static void assertRefused(final String text, final Executable use)
@@ -97,15 +97,16 @@ final class NamedLogCredentialsTest
             final NamedLog log = open(client, billing);
             final long sequence = resultOf(log.append(command(1, 8)));
             assertEquals(1, log.subscribe(sequence, new Numbers()).poll(1, PATIENCE));
-            assertTrue(log.admin().subscriptions(PATIENCE).isPresent());
+            assertTrue(log.admin(client.admin().config()).subscriptions(PATIENCE).isPresent());
             assertEquals(1, client.admin().status(PATIENCE).size());
 
             assertRefused("not 'orders'", () -> open(client, orders).append(command(1, 8)));
             assertRefused("not 'orders'", () -> open(client, orders).subscribe(1, new Numbers()));
-            assertRefused("not 'orders'", () -> open(client, orders).admin());
+            assertRefused("not 'orders'", () -> open(client, orders).admin(client.admin().config()));
             assertRefused("not the default log", () -> client.append(command(1, 8)));
             assertRefused("not the default log", () -> client.subscribe(1, new Numbers()));
-            assertRefused("or the cluster", () -> log.admin().change(MemberChange.REMOVE, 0, PATIENCE));
+            assertRefused("or the cluster",
+                () -> log.admin(client.admin().config()).change(MemberChange.REMOVE, 0, PATIENCE));
         }
     }
 
@@ -118,7 +119,7 @@ final class NamedLogCredentialsTest
             assertTrue(resultOf(open(writer, billing).append(command(1, 8))) > 0);
 
             assertRefused("no right to append", () -> open(reader, billing).newAppender());
-            assertRefused("no right to administer", () -> open(reader, billing).newBackupClient(1 << 20));
+            assertRefused("no right to administer", () -> open(reader, billing).access().connectForBackup());
             assertRefused("no right to read", () -> open(writer, billing).subscribe(Start.now(), new Numbers()));
         }
     }

@@ -82,7 +82,7 @@ final class StuckMachineTest implements MachineKind
     private Future<?> snapshot(final String name)
     {
         final FutureTask<?> order =
-            new FutureTask<>(() -> ((NamedLog)node.log(name)).admin().takeSnapshot(0, PATIENCE));
+            new FutureTask<>(() -> node.admin(name).takeSnapshot(0, PATIENCE));
         new Daemon("snapshot-order").newThread(order).start();
         return order;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.topics;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.stream.Stream;
 import io.synod.ErrorReports;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
-import io.synod.client.aeron.RemoteSubscription;
 import io.synod.topics.format.GroupOffset;
 
 /** The partitions that a consumer reads, and the calls to its application. The polling thread drives it. */
@@ -252,7 +252,7 @@ final class Readers<T> implements PartitionReader.Host
         {
             if (!isWoken && maxNs > 0)
             {
-                RemoteSubscription.awaitAny(subscriptions, maxNs);
+                Subscription.awaitAny(subscriptions, Duration.ofNanos(maxNs));
             }
         }
         finally

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.synod.Dependent;
 import io.synod.ErrorPolicy;
 import io.synod.ErrorReports;
 import io.synod.ListenerStatus;
@@ -16,8 +17,6 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
-import io.synod.handle.Dependent;
-import io.synod.node.NamedLog;
 
 /**
  * Delivers the records of a topic to a handler when it is polled. Open one with {@link Topic#consumer}. For a thread
@@ -68,23 +67,20 @@ public final class TopicConsumer implements AutoCloseable
     static TopicConsumer open(final Topic topic, final Readers<?> readers, final GroupMember member)
     {
         final TopicConsumer consumer = new TopicConsumer(topic, readers, member);
-        if (topic.groupsLog() instanceof NamedLog log)
+        consumer.detach = topic.groupsLog().closeFirst(new Dependent()
         {
-            consumer.detach = log.closeFirst(new Dependent()
+            @Override
+            public void beginClose()
             {
-                @Override
-                public void beginClose()
-                {
-                    consumer.beginClose();
-                }
+                consumer.beginClose();
+            }
 
-                @Override
-                public void finishClose(final long deadlineNs)
-                {
-                    consumer.finishClose(deadlineNs);
-                }
-            });
-        }
+            @Override
+            public void finishClose(final long deadlineNs)
+            {
+                consumer.finishClose(deadlineNs);
+            }
+        });
         return consumer;
     }
 

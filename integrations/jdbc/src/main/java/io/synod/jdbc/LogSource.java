@@ -16,7 +16,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.node.NamedLog;
+import io.synod.node.FutureLog;
 
 /** A log, as a single partition that is always assigned. */
 final class LogSource<T> extends Source<Message<T>>
@@ -61,12 +61,12 @@ final class LogSource<T> extends Source<Message<T>>
     @Override
     void reopen(final NamedLogs logs) throws InterruptedException
     {
-        if (!(log instanceof NamedLog named))
+        if (!(log instanceof FutureLog) || log.logId() == 0)
         {
             throw new SynodException(Reason.UNSUPPORTED, "after a restore, the sink cannot open a " +
                 log.getClass().getName() + " again: open the log again, and start a new sink");
         }
-        log = await(logs.logAsync(named.route().name()));
+        log = await(logs.logAsync(log.logName()));
     }
 
     @Override

@@ -25,8 +25,9 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
-import io.synod.node.LogConnector;
-import io.synod.node.NamedLog;
+import io.synod.node.ClusterLogs;
+import io.synod.node.FutureLog;
+import io.synod.node.NamedLogAccess;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
 import io.synod.topics.PartitionStatus;
@@ -259,7 +260,8 @@ class TopicSinkTest extends SinkFixture
         client.logs().create("invoices", appender.targetOptions(LogOptions.defaults())).get();
         final OrderedLog target = client.log("invoices");
         // A handle that does not know the log's options shows the envelopes.
-        final OrderedLog stored = LogConnector.of(client).open(((NamedLog)target).route());
+        final OrderedLog stored = ((ClusterLogs)client.logs())
+            .open(((NamedLogAccess)FutureLog.accessOf((FutureLog)target)).route(), LogOptions.defaults());
         for (final String text : List.of("first", "second"))
         {
             texts.add(text);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
@@ -12,9 +11,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
-import io.synod.FromPosition;
 import io.synod.LogTruncatedException;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
@@ -53,7 +50,6 @@ public final class RemoteSubscription extends WaitingSubscription
 
     // Only for named logs.
 
-    private final List<Subscription> alone = List.of(this);
     private long steppedNs;
     /** Whether the last step has left something for a poll to report. */
     private volatile boolean hasNews;
@@ -207,37 +203,14 @@ public final class RemoteSubscription extends WaitingSubscription
         }
     }
 
-    /**
-     * Parks until one of several subscriptions to named logs may have something to report. Returns early for their
-     * timers, on an interrupt, and when the thread is unparked. The caller then polls all of them. Other kinds of
-     * subscriptions do not wake the thread, so they limit the wait to a millisecond.
-     */
-    public static void awaitAny(final List<? extends Subscription> all, final long maxNs)
+    @Override
+    public void endWait()
     {
-        final long nowNs = System.nanoTime();
-        long waitNs = Math.min(maxNs, IDLE_NAP_NS);
-        for (int i = 0; i < all.size(); i++)
-        {
-            waitNs = Math.min(waitNs,
-                sourceOf(all.get(i)) instanceof RemoteSubscription remote ? remote.beginWait(nowNs) : FIRST_NAP_NS);
-        }
-        LockSupport.parkNanos(all, waitNs);
-        for (int i = 0; i < all.size(); i++)
-        {
-            if (sourceOf(all.get(i)) instanceof RemoteSubscription remote)
-            {
-                remote.connection.unparkOnArrival(null);
-            }
-        }
+        connection.unparkOnArrival(null);
     }
 
-    private static Subscription sourceOf(final Subscription subscription)
-    {
-        return subscription instanceof FromPosition checked ? checked.source() : subscription;
-    }
-
-    /** Returns how long the thread may park. */
-    private long beginWait(final long nowNs)
+    @Override
+    public long beginWait(final long nowNs)
     {
         if (!connection.sharesCommands())
         {
@@ -259,7 +232,8 @@ public final class RemoteSubscription extends WaitingSubscription
     {
         if (connection.sharesCommands())
         {
-            awaitAny(alone, maxNs);
+            LockSupport.parkNanos(this, Math.min(maxNs, beginWait(System.nanoTime())));
+            endWait();
             return;
         }
         final long startNs = clock.nanoTime();

@@ -12,8 +12,10 @@ import java.util.concurrent.TimeoutException;
 
 import io.synod.LogInfo;
 import io.synod.catalog.CatalogEntry;
-import io.synod.node.CatalogListing;
-import io.synod.node.NamedLog;
+import io.synod.client.aeron.BackupClient;
+import io.synod.node.ClusterLogs;
+import io.synod.node.FutureLog;
+import io.synod.node.NamedLogAccess;
 import io.synod.node.SynodClient;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
@@ -21,7 +23,7 @@ import io.synod.transport.keys.Party.Right;
 /** Finds the named logs of a backup, from a member's own replica of the catalog if the catalog has no leader. */
 final class SourceCatalog
 {
-    private final CatalogListing listing;
+    private final ClusterLogs logs;
     private final Party party;
     private final long timeoutNs;
     private final long bytesPerSecond;
@@ -30,7 +32,7 @@ final class SourceCatalog
 
     SourceCatalog(final SynodClient client, final Party party, final long timeoutNs, final long bytesPerSecond)
     {
-        listing = new CatalogListing(client);
+        logs = (ClusterLogs)client.logs();
         this.party = party;
         this.timeoutNs = timeoutNs;
         this.bytesPerSecond = bytesPerSecond;
@@ -68,7 +70,7 @@ final class SourceCatalog
     {
         try
         {
-            return (isLocal ? listing.listLocal(prefix) : listing.list(prefix)).get(timeoutNs, TimeUnit.NANOSECONDS);
+            return (isLocal ? logs.listLocal(prefix) : logs.listEntries(prefix)).get(timeoutNs, TimeUnit.NANOSECONDS);
         }
         catch (final TimeoutException ex)
         {
@@ -85,8 +87,9 @@ final class SourceCatalog
     {
         party.on(entry.name()).require(Right.ADMINISTER);
         party.on(entry.name()).require(Right.READ);
-        final NamedLog log = listing.open(entry);
-        return new SourceLog(entry.id(), entry.name(), entry.options(), log, log.route()::replicas,
-            () -> log.newBackupClient(bytesPerSecond));
+        final FutureLog log = (FutureLog)logs.openListed(entry);
+        final NamedLogAccess access = (NamedLogAccess)FutureLog.accessOf(log);
+        return new SourceLog(entry.id(), entry.name(), entry.options(), log, access.route()::replicas,
+            () -> new BackupClient(access.connectForBackup(), bytesPerSecond));
     }
 }

@@ -19,7 +19,6 @@ import io.synod.client.aeron.BackupClient;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.Messaging;
 import io.synod.node.FutureLog;
-import io.synod.node.LogConnector;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
@@ -97,7 +96,7 @@ record SourceLog(
 
     private CompletableFuture<Void> call(final AdminCall call)
     {
-        return CompletableFuture.completedFuture(call).thenCompose(made -> LogConnector.call(log, made));
+        return CompletableFuture.completedFuture(call).thenCompose(FutureLog.accessOf(log)::call);
     }
 
     @Override

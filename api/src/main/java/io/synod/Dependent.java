@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.handle;
+package io.synod;
 
-/** Something that needs its client or node in order to close, such as a consumer that must commit and hand over. */
+/**
+ * Something that needs its client or node in order to close, such as a consumer that must commit and hand over.
+ * Register it with {@link OrderedLog#closeFirst}.
+ */
 public interface Dependent
 {
     /** Begins to close. It does not block. */
