@@ -6,7 +6,7 @@ import org.agrona.ExpandableDirectByteBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.annotation.Internal;
-import io.synod.feed.BatchCursor;
+import io.synod.transport.client.BatchCursor;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;

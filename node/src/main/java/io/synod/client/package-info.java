@@ -9,6 +9,6 @@
  *           +----------------------&gt;  Members, MemberLinks  &lt;---------------------+
  * </pre>
  *
- * May import: io.synod's handlers, feed, the transport's messages for clients, protocol.
+ * May import: io.synod's handlers, the transport's messages for clients, protocol.
  */
 package io.synod.client;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.synod.annotation.Internal;
-import io.synod.member.Histogram;
+import io.synod.transport.client.Histogram;
 import io.synod.transport.client.MemberStatus;
 
 /**

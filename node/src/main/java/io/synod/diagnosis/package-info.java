@@ -9,6 +9,6 @@
  *                        \---&gt; Probes: plain datagrams to the members that do not answer
  * </pre>
  *
- * May import: member and everything below it.
+ * May import: the modules below this one.
  */
 package io.synod.diagnosis;

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
-import io.synod.member.Metric.Unit;
 import io.synod.member.Release;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
+import io.synod.member.metrics.Metric.Unit;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;

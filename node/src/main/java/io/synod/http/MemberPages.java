@@ -14,9 +14,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 
 import io.synod.diagnosis.StatusWords;
-import io.synod.member.LogLevel;
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.config.LogLevel;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;

@@ -3,7 +3,7 @@ package io.synod.http;
 
 import java.util.Map;
 
-import io.synod.member.Histogram;
+import io.synod.transport.client.Histogram;
 
 /** Receives metrics one after the other: a call of {@link #begin}, followed by that metric's current samples. */
 public interface MetricVisitor

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.synod.member.Histogram;
+import io.synod.transport.client.Histogram;
 
 /** Writes metrics in the Prometheus text format. */
 public final class MetricsPage implements MetricVisitor

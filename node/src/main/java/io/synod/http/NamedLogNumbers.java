@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import io.synod.logs.HostedLog;
 import io.synod.logs.LogHost;
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;

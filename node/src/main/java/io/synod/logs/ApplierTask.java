@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 import org.agrona.concurrent.Agent;
 
-import io.synod.member.CallWatch;
-import io.synod.member.RevocableReader;
+import io.synod.member.storage.CallWatch;
+import io.synod.member.storage.RevocableReader;
 
 /**
  * Runs the applier of one log, whose state machine may never return. While the task is <i>detached</i>, the scheduler

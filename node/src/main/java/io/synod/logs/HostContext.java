@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 import io.synod.hosting.DivergenceReports;
 import io.synod.hosting.HeapBudget;
-import io.synod.member.MemberConfig;
-import io.synod.member.NodeStreams;
+import io.synod.member.clients.NodeStreams;
+import io.synod.member.config.MemberConfig;
 
 /**
  * What the named logs get from their node.
@@ -17,7 +17,7 @@ import io.synod.member.NodeStreams;
  * @param divergences makes the exception for members whose states differ.
  * @param reports     takes errors that do not stop the node.
  * @param nodeFaults  takes errors that stop the node.
- * @param isUpgraded  as in {@link io.synod.member.MemberWiring}.
+ * @param isUpgraded  as in {@link io.synod.member.clients.MemberWiring}.
  */
 public record HostContext(
     MemberConfig node,

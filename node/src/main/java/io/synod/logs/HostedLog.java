@@ -26,14 +26,14 @@ import io.synod.handle.Closing;
 import io.synod.hosting.ApplierMailbox;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
-import io.synod.member.LiveOptions;
 import io.synod.member.Member;
-import io.synod.member.MemberConfig;
 import io.synod.member.MemberDuty;
-import io.synod.member.MemberMetrics;
-import io.synod.member.MemberWiring;
-import io.synod.member.Metric;
-import io.synod.member.RevocableReader;
+import io.synod.member.clients.MemberWiring;
+import io.synod.member.config.LiveOptions;
+import io.synod.member.config.MemberConfig;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
+import io.synod.member.storage.RevocableReader;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
@@ -363,7 +363,7 @@ public final class HostedLog
         return duty == null || ((isRestored || !duty.isFirstStart()) && !duty.takesPart());
     }
 
-    /** As {@link io.synod.member.MemberControl#change}. */
+    /** As {@link io.synod.member.metrics.MemberControl#change}. */
     public void change(final int epoch, final MemberOrder order)
     {
         metrics.control().change(epoch, order);

@@ -2,8 +2,8 @@
 package io.synod.logs;
 
 import io.synod.annotation.Internal;
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 
 /**

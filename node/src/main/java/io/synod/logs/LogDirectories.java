@@ -22,7 +22,7 @@ import io.synod.journal.DiskStorage;
 import io.synod.journal.SharedDescriptors;
 import io.synod.journal.StorageFault;
 import io.synod.journal.WriteAhead;
-import io.synod.member.SealedText;
+import io.synod.member.membership.SealedText;
 
 /**
  * The directories {@code logs/<id>} of a node. Each holds what a member's directory holds, and the file {@code plan}:

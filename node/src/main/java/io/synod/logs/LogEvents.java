@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
 
 /** Logs the leader changes and problems of named logs in summaries, whose rate does not depend on their number. */

@@ -16,7 +16,7 @@ import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
 import io.synod.backup.RestoreMark;
 import io.synod.journal.StorageFault;
-import io.synod.member.MemberConfig;
+import io.synod.member.config.MemberConfig;
 import io.synod.retention.Survivor;
 
 /**

@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogNote;

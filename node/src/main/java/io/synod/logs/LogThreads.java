@@ -16,7 +16,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.journal.DiskReserves;
 import io.synod.journal.WriteAhead;
-import io.synod.member.SnapshotThreads;
+import io.synod.member.storage.SnapshotThreads;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.Sleeper;
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 import org.agrona.LangUtil;
 
-import io.synod.member.CallWatch;
+import io.synod.member.storage.CallWatch;
 import io.synod.transport.aeron.Daemon;
 
 /** One replica's view of the node's thread for background work. It reports the tasks that throw or do not return. */

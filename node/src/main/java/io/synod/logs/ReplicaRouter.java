@@ -5,10 +5,10 @@ import java.security.SecureRandom;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.member.MemberConfig;
 import io.synod.member.MemberDuty;
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.config.MemberConfig;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PulseChannel;

@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.replica.Replica;
 import io.synod.transport.FrameSink;

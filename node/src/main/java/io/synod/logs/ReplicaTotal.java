@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 
 /** The sum of one counter over a node's replicas. It never decreases, even when a replica is deleted. */
 final class ReplicaTotal

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.feed.BatchCursor;
+import io.synod.transport.client.BatchCursor;
 
 /**
  * The command passed to a state machine: a view of the cursor's current command. Its buffer ends with the command, and

@@ -12,13 +12,13 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.feed.BatchCursor;
 import io.synod.feed.EntryReader;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
+import io.synod.transport.client.BatchCursor;
 
 /**
  * Applies the decided log to a state machine, entry by entry, while there is space for its replies. Time comes from the

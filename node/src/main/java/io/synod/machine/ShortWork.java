@@ -2,10 +2,10 @@
 package io.synod.machine;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.feed.BatchCursor;
 import io.synod.feed.EntryReader;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
+import io.synod.transport.client.BatchCursor;
 
 /** Determines whether a decided entry can be applied within microseconds. */
 final class ShortWork

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import io.synod.member.config.MemberConfig;
+import io.synod.member.membership.MembershipManager;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;

@@ -10,6 +10,10 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
 import io.synod.feed.TimeSearch;
+import io.synod.member.clients.AeronResponseLinks;
+import io.synod.member.config.MemberConfig;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.retention.BackupSender;
 import io.synod.retention.SnapshotCourier;
 

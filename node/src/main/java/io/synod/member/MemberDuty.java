@@ -6,11 +6,17 @@ import java.util.concurrent.CountDownLatch;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 
-import io.synod.flight.FlightEvents;
 import io.synod.hosting.ApplierMailbox;
+import io.synod.member.clients.Audit;
+import io.synod.member.config.LogLevel;
+import io.synod.member.config.MemberConfig;
+import io.synod.member.membership.Beginning;
+import io.synod.member.membership.StrangerMessages;
+import io.synod.member.storage.IdleForces;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.role.StandingLinks;
+import io.synod.runtime.FlightEvents;
 import io.synod.transport.AdmissionAdapter;
 import io.synod.transport.Admissions;
 import io.synod.transport.DigestAdapter;

@@ -10,7 +10,8 @@
  *          ---&gt; LocalSubscription, on an application's thread
  * </pre>
  *
- * May import: server, feed, machine, hosting, handle, and the modules below this one.
+ * May import: its subpackages, hosting, server, retention, machine, feed, handle, runtime, and the modules below this
+ * one.
  */
 @Internal
 package io.synod.member;

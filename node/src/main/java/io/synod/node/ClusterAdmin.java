@@ -15,6 +15,7 @@ import io.synod.client.AdminRequests.Positioned;
 import io.synod.client.AdminRequests.Sender;
 import io.synod.client.PositionSaver;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.logs.SubscriptionNames;
 import io.synod.diagnosis.MemberAnswer;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;

@@ -18,6 +18,8 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.annotation.Internal;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.logs.LogAccess;
+import io.synod.client.logs.Starts;
 import io.synod.transport.keys.Party.Right;
 
 /** Implements the future-based methods of {@link OrderedLog} for both nodes and clients. */

@@ -14,6 +14,7 @@ import io.synod.SynodException;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.LoopPolling;
+import io.synod.client.logs.LogAccess;
 import io.synod.failure.Reason;
 import io.synod.handle.Handle;
 

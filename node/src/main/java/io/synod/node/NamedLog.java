@@ -4,6 +4,7 @@ package io.synod.node;
 import java.time.Duration;
 
 import io.synod.NamedLogs;
+import io.synod.client.logs.NamedLogAccess;
 
 /** A named log, as {@link NamedLogs#log} returns it. */
 final class NamedLog extends FutureLog

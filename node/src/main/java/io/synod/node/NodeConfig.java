@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
-import io.synod.member.MemberConfig;
+import io.synod.member.config.MemberConfig;
 import io.synod.options.OptionValues;
 import io.synod.process.ProcessConfig;
 import io.synod.protocol.ConfigException;

@@ -13,7 +13,7 @@ import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
-import io.synod.member.LogLevel;
+import io.synod.member.config.LogLevel;
 import io.synod.options.Option;
 import io.synod.options.OptionType;
 import io.synod.options.OptionValues;

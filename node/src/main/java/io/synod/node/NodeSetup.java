@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.member.LiveOptions;
-import io.synod.member.StartRules;
+import io.synod.member.config.LiveOptions;
+import io.synod.member.config.StartRules;
 import io.synod.options.Option;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;

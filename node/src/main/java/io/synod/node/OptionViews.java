@@ -2,7 +2,7 @@
 package io.synod.node;
 
 import io.synod.client.ClientTimes;
-import io.synod.member.LiveOptions;
+import io.synod.member.config.LiveOptions;
 import io.synod.options.OptionValues;
 import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;

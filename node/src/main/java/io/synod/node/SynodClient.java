@@ -6,6 +6,11 @@ import io.synod.OrderedLog;
 import io.synod.client.Members;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.SharedChannels;
+import io.synod.client.logs.ClusterLogs;
+import io.synod.client.logs.LogAccess;
+import io.synod.client.logs.LogConnector;
+import io.synod.runtime.JvmFlags;
+import io.synod.runtime.LibraryVersions;
 import io.synod.transport.keys.KeyFile;
 
 /**

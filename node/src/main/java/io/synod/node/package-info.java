@@ -3,8 +3,8 @@
  * Nodes and clients, which implement the interfaces of {@link io.synod}, with their configuration and reports.
  *
  * <pre>
- *   SynodNode    ---&gt; process ---&gt; member        and client.aeron, for its appenders
- *   SynodClient  ---&gt; client.aeron
+ *   SynodNode    ---&gt; process ---&gt; member        and logs.agent for named logs, client.logs for its appenders
+ *   SynodClient  ---&gt; client.logs
  *   ClusterAdmin ---&gt; client.aeron
  * </pre>
  *

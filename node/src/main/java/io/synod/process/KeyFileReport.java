@@ -4,8 +4,8 @@ package io.synod.process;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.transport.aeron.KeyFileState;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.Keys;

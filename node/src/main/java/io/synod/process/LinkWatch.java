@@ -8,8 +8,8 @@ import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;

@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.synod.flight.FlightEvents;
-import io.synod.member.Alarms;
 import io.synod.member.MemberDuty;
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.metrics.Alarms;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
+import io.synod.runtime.FlightEvents;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 
 import org.agrona.ErrorHandler;
 
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.transport.aeron.Daemon;
 

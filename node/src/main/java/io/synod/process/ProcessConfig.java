@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.hosting.DivergenceReports;
-import io.synod.member.MemberConfig;
+import io.synod.member.config.MemberConfig;
 
 /**
  * The configuration of a node's process.

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.logs.ReplicaRouter;
 import io.synod.member.MemberDuty;
-import io.synod.member.NodeStreams;
+import io.synod.member.clients.NodeStreams;
 import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.FrameHandler;

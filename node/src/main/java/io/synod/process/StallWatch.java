@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.flight.FlightEvents;
-import io.synod.member.MemberMetrics;
-import io.synod.member.Metric;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
+import io.synod.runtime.FlightEvents;
 import io.synod.transport.aeron.ProbeResponder;
 import io.synod.transport.client.AlarmKind;
 

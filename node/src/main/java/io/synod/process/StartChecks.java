@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import io.synod.journal.DiskStorage;
 import io.synod.journal.SystemErrors;
-import io.synod.member.MemberConfig;
+import io.synod.member.config.MemberConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.transport.aeron.DriverMode;

@@ -9,7 +9,7 @@
  *   FaultRegister   MetricsFile   NodeObserver: reads the metrics; notifies NodeLog and listeners (a CallQueue each)
  * </pre>
  *
- * May import: member and everything below it.
+ * May import: logs and everything below it, client.futures.
  */
 @Internal
 package io.synod.process;

@@ -11,6 +11,7 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.SnapshotEncoder;
 import io.synod.transport.SnapshotInbox;
+import io.synod.transport.client.LogHold;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 

@@ -2,6 +2,7 @@
 package io.synod.retention;
 
 import io.synod.protocol.SlotSearch;
+import io.synod.transport.client.LogHold;
 
 /** Truncates the log up to a snapshot, except for the part that is still needed. */
 final class Truncation extends KeeperPart

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.node.SynodNode;
+import io.synod.runtime.FlightEvents;
 import io.synod.testkit.LoopbackPorts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 import io.synod.http.MetricVisitor.Kind;
-import io.synod.member.Histogram;
+import io.synod.transport.client.Histogram;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

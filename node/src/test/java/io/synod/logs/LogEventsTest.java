@@ -6,7 +6,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -5,7 +5,9 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.retention.LogHold;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
+import io.synod.transport.client.LogHold;
 import io.synod.transport.client.NamedLogsStatus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

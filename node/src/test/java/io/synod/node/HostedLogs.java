@@ -21,7 +21,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.client.aeron.LogRoute;
 import io.synod.journal.Durability;
 import io.synod.logs.LogPlan;
-import io.synod.member.Metric;
+import io.synod.member.metrics.Metric;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.MemberSet;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.journal.Durability;
-import io.synod.member.LogLevel;
+import io.synod.member.config.LogLevel;
 import io.synod.options.Option;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.keys.KeyFile;

@@ -27,6 +27,7 @@ import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.client.logs.Starts;
 import io.synod.failure.Reason;
 import io.synod.retention.RetentionConfig;
 

@@ -3,7 +3,7 @@ package io.synod.process;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.member.Alarms;
+import io.synod.member.metrics.Alarms;
 import io.synod.transport.client.AlarmKind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -33,7 +33,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.journal.JournalInspection;
-import io.synod.member.SealedText;
+import io.synod.member.membership.SealedText;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.Store;

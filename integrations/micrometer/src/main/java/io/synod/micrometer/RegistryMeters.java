@@ -18,7 +18,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 
 import io.synod.http.MetricVisitor.Kind;
-import io.synod.member.Histogram;
+import io.synod.transport.client.Histogram;
 
 /** The meters of a node in one registry. */
 final class RegistryMeters

@@ -10,8 +10,8 @@ import io.micrometer.core.instrument.Tags;
 
 import io.synod.http.MetricVisitor;
 import io.synod.http.MetricVisitor.Kind;
-import io.synod.member.Histogram;
 import io.synod.node.SynodNode;
+import io.synod.transport.client.Histogram;
 
 /**
  * One series of a node's metrics, under its Prometheus name.

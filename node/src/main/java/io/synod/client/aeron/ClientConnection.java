@@ -218,7 +218,7 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /** See {@link LogRoute#refuseIfFailed}. */
-    void refuseIfFailed()
+    public void refuseIfFailed()
     {
         if (route != null)
         {
@@ -265,7 +265,7 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /** A random number, different for each client. */
-    long seed()
+    public long seed()
     {
         return seed;
     }

@@ -10,7 +10,7 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
-import io.synod.process.FaultStop;
+import io.synod.runtime.FaultStop;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.NapIdleStrategy;
 

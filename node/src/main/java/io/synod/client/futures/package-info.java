@@ -8,7 +8,7 @@
  *                         +--&gt; Pollers, Callbacks: OwnThread and CallbackThreads, or LoopPolling for both
  * </pre>
  *
- * May import: the API, {@code client.aeron}, {@code process} for its {@code FaultStop}.
+ * May import: the API, {@code client.aeron}, {@code runtime} for its {@code FaultStop}.
  */
 @Internal
 package io.synod.client.futures;

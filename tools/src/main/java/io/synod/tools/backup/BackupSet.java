@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import io.synod.LogOptions;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusWords;
-import io.synod.member.SealedText;
+import io.synod.member.membership.SealedText;
 
 /**
  * The manifest of a backup of several logs. A directory holds it as the file {@code manifest}, next to the file

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
-import io.synod.client.aeron.BackupClient;
 import io.synod.client.aeron.LogRoute;
+import io.synod.client.backup.BackupClient;
 import io.synod.protocol.MemberSet;
 
 /** Copies a log from the first of its replicas that can supply it. */

@@ -12,10 +12,10 @@ import java.util.concurrent.TimeoutException;
 
 import io.synod.LogInfo;
 import io.synod.catalog.CatalogEntry;
-import io.synod.client.aeron.BackupClient;
-import io.synod.node.ClusterLogs;
+import io.synod.client.backup.BackupClient;
+import io.synod.client.logs.ClusterLogs;
+import io.synod.client.logs.NamedLogAccess;
 import io.synod.node.FutureLog;
-import io.synod.node.NamedLogAccess;
 import io.synod.node.SynodClient;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;

@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 final class BackupMutantTest
 {
-    private static final String IMPORTS = "node/ReplicaImports.java";
+    private static final String IMPORTS = "logs/agent/ReplicaImports.java";
     private static final String BACKUP = "backup.md";
     private static final String RESTORE = "live-restore.md";
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.protocol;
 
-
 /** The rights of a client. Topics have their Synod names. */
 public interface Access
 {

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.backup;
+
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.backup.BackupDamage;
+import io.synod.backup.BackupWriter;
+import io.synod.client.ClientCore;
+import io.synod.client.ClientTimes;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.transport.client.CommandsInbox;
+import io.synod.transport.client.Refusals;
+import io.synod.transport.client.RequestInbox;
+
+/** Downloads a backup of a member's log. The calling thread does all the work while it waits. */
+public final class BackupClient implements AutoCloseable
+{
+    private static final long REPEAT_NS = 200_000_000L;
+    private static final long SILENCE_NS = 10_000_000_000L;
+    private static final long MIN_PARK_NS = 1_000;
+    private static final long MAX_PARK_NS = 1_000_000;
+
+    private final ClientConnection connection;
+    private final ClientCore core;
+    private final long bytesPerSecond;
+    private final NanoClock clock = SystemNanoClock.INSTANCE;
+    private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
+
+    // The current attempt.
+    private int memberId;
+    private long backupId;
+    private BackupWriter writer;
+    private long heardNs;
+    private String refusal;
+    private IOException failure;
+    private boolean isConfirmed;
+
+    /** Takes ownership of the connection. {@code bytesPerSecond} is the maximum rate at which the member may send. */
+    public BackupClient(final ClientConnection connection, final long bytesPerSecond)
+    {
+        this.connection = connection;
+        this.bytesPerSecond = bytesPerSecond;
+        core = ClientCore.withoutCommands(connection.links(), ClientTimes.defaults(), connection.seed());
+        core.members().asAdministrator();
+        connection.hear(core, new Parts());
+    }
+
+    /** Keeps members from recording the following copies as their last backup. See {@link #confirm}. */
+    public BackupClient provisional()
+    {
+        backupId |= RequestInbox.PROVISIONAL_BACKUPS;
+        return this;
+    }
+
+    /**
+     * Has a member record that a whole backup was written. A member of release 0.1.0 or earlier starts a copy instead,
+     * which {@link #close} ends; it has already recorded the provisional copy.
+     *
+     * @return false if the member has not responded.
+     */
+    public boolean confirm(final int to, final BooleanSupplier isStopped)
+    {
+        isConfirmed = false;
+        final long startNs = clock.nanoTime();
+        core.admin().ask(to, REPEAT_NS, (member, nonce) -> member.sendAskBackup(
+            RequestInbox.BACKUP_CONFIRMATION, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false);
+        while (!isConfirmed && clock.nanoTime() - startNs < SILENCE_NS && !isStopped.getAsBoolean())
+        {
+            connection.refuseIfFailed();
+            core.onTime(clock.nanoTime());
+            idle.idle(connection.work() + connection.pollReplies() + connection.pollCommands() + core.work());
+        }
+        core.admin().cancel();
+        return isConfirmed;
+    }
+
+    /**
+     * Copies the log of a member.
+     *
+     * @param leastSlot the slot that the backup must reach; the member waits until it has decided it.
+     * @param into      an open writer; its contents are discarded first.
+     * @param isStopped polled periodically to cancel the copy.
+     * @return null if everything was written; the caller then finishes the writer. Otherwise the reason why this member
+     *     failed, and the caller should try another.
+     * @throws IOException if the file cannot be written.
+     */
+    public String copy(
+        final int from, final long leastSlot, final BackupWriter into, final BooleanSupplier isStopped)
+        throws IOException
+    {
+        begin(from, into);
+        // The reply is the first part of the backup, on the command stream.
+        core.admin().ask(from, REPEAT_NS, (member, nonce) -> member.sendAskBackup(backupId, leastSlot, bytesPerSecond),
+            Void.class, (member, reply) -> false);
+        while (!writer.isComplete() && refusal == null && failure == null)
+        {
+            final long nowNs = clock.nanoTime();
+            if (isStopped.getAsBoolean() || Thread.currentThread().isInterrupted())
+            {
+                refusal = "was not asked for the rest, because the backup was interrupted";
+            }
+            else if (nowNs - heardNs >= SILENCE_NS)
+            {
+                refusal = "has sent nothing for " + SILENCE_NS / 1_000_000_000L + " s";
+            }
+            connection.refuseIfFailed();
+            core.onTime(nowNs);
+            idle.idle(connection.work() + connection.pollReplies() + takeParts(nowNs) + core.work());
+            if (core.members().isRefusing(from))
+            {
+                refusal = "accepts no more clients: raise its option maxConnections, or close some clients";
+            }
+        }
+        if (connection.links().isUp(memberId))
+        {
+            connection.links().outbox(memberId).sendDisconnect();
+        }
+        if (failure != null)
+        {
+            throw failure;
+        }
+        return refusal;
+    }
+
+    private void begin(final int from, final BackupWriter into) throws IOException
+    {
+        into.startAgain();
+        writer = into;
+        memberId = from;
+        backupId++;
+        refusal = null;
+        heardNs = clock.nanoTime();
+    }
+
+    /** Polls the next parts, unless the writer is full, which applies back pressure to the member. */
+    private int takeParts(final long nowNs)
+    {
+        try
+        {
+            if (writer.pollRoom())
+            {
+                return connection.pollCommands();
+            }
+            heardNs = nowNs;
+        }
+        catch (final IOException notWritten)
+        {
+            failure = notWritten;
+        }
+        return 0;
+    }
+
+    @Override
+    public void close()
+    {
+        try
+        {
+            core.members().disconnect();
+            connection.workWhileClosing();
+        }
+        finally
+        {
+            connection.close();
+        }
+    }
+
+    private final class Parts implements CommandsInbox
+    {
+        @Override
+        public boolean onCommands(final int from, final long subscriptionId, final CommandsPart part)
+        {
+            return true;
+        }
+
+        @Override
+        public void onFeedState(
+            final int from, final long subscriptionId, final long nextSequence, final int feedRefusal)
+        {
+            // There is no subscription.
+        }
+
+        @Override
+        public void onBackupPart(
+            final int from,
+            final long id,
+            final long position,
+            final int partRefusal,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length)
+        {
+            isConfirmed |= id == RequestInbox.BACKUP_CONFIRMATION;
+            if (from != memberId || id != backupId || refusal != null || failure != null || writer.isComplete())
+            {
+                return;
+            }
+            core.admin().cancel();
+            heardNs = clock.nanoTime();
+            if (partRefusal != Refusals.NONE)
+            {
+                refusal = partRefusal == Refusals.BACKUP_LIMIT ? "is sending a backup to another client" :
+                    "cannot read all of its log or its snapshots";
+            }
+            else if (position != writer.length())
+            {
+                refusal = "skipped part of the backup at byte " + writer.length();
+            }
+            else
+            {
+                write(buffer, offset, length);
+            }
+        }
+
+        private void write(final DirectBuffer buffer, final int offset, final int length)
+        {
+            try
+            {
+                writer.write(buffer, offset, length);
+            }
+            catch (final BackupDamage damage)
+            {
+                refusal = "sent damaged data: " + damage.getMessage();
+            }
+            catch (final IOException notWritten)
+            {
+                failure = notWritten;
+            }
+        }
+    }
+}

@@ -1,0 +1,279 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+import io.synod.LogDescription;
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.LogSurvivors;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.catalog.CatalogClient;
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.CatalogLink;
+import io.synod.catalog.LogNames;
+import io.synod.client.aeron.LogRoute;
+import io.synod.failure.Reason;
+
+/** The named logs as one client or node uses them. */
+public final class ClusterLogs implements NamedLogs
+{
+    private static final long LOOKUP_TIMEOUT_S = 30;
+
+    private final CatalogConnection connection;
+    private final LogConnector connector;
+    private final CatalogClient catalog;
+    private final Function<NamedLogAccess, OrderedLog> views;
+    private final Map<String, Known> known = new ConcurrentHashMap<>();
+
+    /**
+     * Does not connect yet.
+     *
+     * @param nodes the set of configured members.
+     * @param views creates the object that the application gets for a log.
+     */
+    public ClusterLogs(final LogConnector connector, final long nodes, final Function<NamedLogAccess, OrderedLog> views)
+    {
+        this.connector = connector;
+        this.views = views;
+        connection = new CatalogConnection(connector, nodes);
+        catalog = new CatalogClient(connection, () -> Tokens.RANDOM.nextLong());
+    }
+
+    /** The connection to the catalog. */
+    public CatalogLink link()
+    {
+        return connection;
+    }
+
+    /** Lists the logs from any member's replica of the catalog, which needs no leader but may be out of date. */
+    public CompletableFuture<List<CatalogEntry>> listLocal(final String prefix)
+    {
+        return new CatalogClient(connection.local(), () -> 0).list(prefix);
+    }
+
+    /** Lists the logs with their placement. Waits for the catalog's leader. */
+    public CompletableFuture<List<CatalogEntry>> listEntries(final String prefix)
+    {
+        return catalog.list(prefix);
+    }
+
+    /** Opens a listed log without a lookup, and without caching it. */
+    public OrderedLog openListed(final CatalogEntry entry)
+    {
+        final RouteTracker tracker = new RouteTracker(
+            catalog, entry, gone -> gone.fail(Reason.NO_SUCH_LOG, "the log '" + gone.name() + "' was dropped"));
+        return open(tracker.route, entry.options());
+    }
+
+    /** Opens the log at the end of a route. Its options decide how subscriptions read it. */
+    public OrderedLog open(final LogRoute route, final LogOptions options)
+    {
+        return views.apply(connector.open(route, options, LogConnector.LINGER_NS));
+    }
+
+    @Override
+    public OrderedLog log(final String name)
+    {
+        final OrderedLog cached = cached(name);
+        if (cached != null)
+        {
+            return cached;
+        }
+        final CompletableFuture<CatalogEntry> lookup = catalog.awaitCreation(name);
+        try
+        {
+            return open(lookup.get(LOOKUP_TIMEOUT_S, TimeUnit.SECONDS));
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new SynodException(Reason.INTERRUPTED, "interrupted while looking up the log '" + name + "'", ex);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw new SynodException(Reason.TIMED_OUT, "the log '" + name + "' was not found within " +
+                LOOKUP_TIMEOUT_S + " s: run 'synod doctor' to check that a majority of the members is running", ex);
+        }
+        catch (final ExecutionException ex)
+        {
+            final Reason reason = SynodException.failureOf(ex).map(failure -> failure.reason()).orElse(Reason.FAULTED);
+            throw new SynodException(reason, ex.getCause().getMessage(), ex.getCause());
+        }
+        finally
+        {
+            lookup.cancel(false);
+        }
+    }
+
+    @Override
+    public CompletableFuture<OrderedLog> logAsync(final String name)
+    {
+        final OrderedLog cached = cached(name);
+        return cached != null ?
+            CompletableFuture.completedFuture(cached) : catalog.awaitCreation(name).thenApply(this::open);
+    }
+
+    private OrderedLog cached(final String name)
+    {
+        final Known log = name == null ? null : known.get(name);
+        if (log == null)
+        {
+            LogNames.check(name);
+        }
+        return log == null || log.route.hasFailed() || connector.handles.isClosed() ? null : log.log;
+    }
+
+    private OrderedLog open(final CatalogEntry entry)
+    {
+        return known.compute(entry.name(), (name, old) ->
+            old == null || old.isOfEarlierCluster() || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> create(final String name, final LogOptions options)
+    {
+        return catalog.create(name, options, false).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> createIfAbsent(final String name, final LogOptions options)
+    {
+        return catalog.create(name, options, true).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> alter(final String name, final UnaryOperator<LogOptions> change)
+    {
+        return catalog.alter(name, change).thenApply(this::seen);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isUpgraded()
+    {
+        return catalog.isUpgraded();
+    }
+
+    @Override
+    public CompletableFuture<LogSurvivors> findSurvivors(final String name)
+    {
+        return catalog.recoveries().findSurvivors(name);
+    }
+
+    @Override
+    public CompletableFuture<LogInfo> recover(final String name, final int survivor)
+    {
+        final Known before = name == null ? null : known.get(name);
+        return catalog.recoveries().recover(name, survivor).thenApply(entry ->
+        {
+            if (before != null)
+            {
+                // Otherwise the caller's next request would still fail on the old handle.
+                before.route.onReplaced();
+            }
+            return seen(entry);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> drop(final String name)
+    {
+        return catalog.drop(name).thenAccept(entry -> forgetBefore(name, entry.id() + 1));
+    }
+
+    @Override
+    public CompletableFuture<Optional<LogInfo>> find(final String name)
+    {
+        final Known before = name == null ? null : known.get(name);
+        return catalog.find(name).thenApply(found ->
+        {
+            if (found.isEmpty() && before != null)
+            {
+                forgetBefore(name, before.route.id() + 1);
+            }
+            return found.map(this::seen);
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<LogInfo>> list(final String prefix)
+    {
+        return catalog.list(prefix).thenApply(entries -> entries.stream().map(this::seen).toList());
+    }
+
+    @Override
+    public CompletableFuture<LogDescription> describe(final String name)
+    {
+        return new LogDescriber(connector, connection).describe(name);
+    }
+
+    @Override
+    public CompletableFuture<List<LogDescription>> describeAll(final String prefix)
+    {
+        return new LogDescriber(connector, connection).describeAll(prefix);
+    }
+
+    private LogInfo seen(final CatalogEntry entry)
+    {
+        forgetBefore(entry.name(), entry.id());
+        return entry.info();
+    }
+
+    /** Ids grow, so a log of this name with a lower id has been dropped. */
+    private void forgetBefore(final String name, final int id)
+    {
+        known.computeIfPresent(name, (key, log) -> log.forgetIfBefore(id) ? null : log);
+    }
+
+    /** A log that this process has used. */
+    private final class Known
+    {
+        private final LogRoute route;
+        private final OrderedLog log;
+        private final long catalogFormation = connection.formation();
+
+        Known(final CatalogEntry entry)
+        {
+            route = new RouteTracker(catalog, entry, gone -> forgetBefore(gone.name(), gone.id() + 1)).route;
+            log = open(route, entry.options());
+        }
+
+        /** The route of a dropped log fails too, but it does not stay in the map. */
+        boolean isOfEarlierCluster()
+        {
+            return route.hasFailed();
+        }
+
+        boolean forgetIfBefore(final int id)
+        {
+            if (route.id() < id && catalogFormation != connection.formation())
+            {
+                route.onReplaced();
+            }
+            else if (route.id() < id)
+            {
+                route.fail(Reason.NO_SUCH_LOG, "the log '" + route.name() + "' was dropped: if it is created " +
+                    "again, call log(\"" + route.name() + "\") to use the new one");
+            }
+            return route.id() < id;
+        }
+    }
+
+    /** Loaded by the first creation, because seeding takes time. */
+    private static final class Tokens
+    {
+        static final SecureRandom RANDOM = new SecureRandom();
+    }
+}

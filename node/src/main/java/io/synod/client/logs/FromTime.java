@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.time.Duration;
+import java.util.function.Function;
+
+import io.synod.CommandHandler;
+import io.synod.Subscription;
+
+/**
+ * A subscription that drops the commands before a time. The lookup of a time normally leaves none to drop. It does if
+ * the time is in the future, or the members that answered were lagging.
+ */
+final class FromTime implements Subscription
+{
+    private final Subscription commands;
+    private int dropped;
+
+    /** {@code reader} opens the underlying subscription with a handler. */
+    FromTime(final long fromTimeNs, final CommandHandler handler, final Function<CommandHandler, Subscription> reader)
+    {
+        commands = reader.apply((sequence, timeNs, sessionId, buffer, offset, length) ->
+        {
+            if (timeNs < fromTimeNs)
+            {
+                dropped++;
+            }
+            else
+            {
+                handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            }
+        });
+    }
+
+    @Override
+    public int poll(final int limit)
+    {
+        final int before = dropped;
+        return commands.poll(limit) - (dropped - before);
+    }
+
+    @Override
+    public int poll(final int limit, final Duration timeout) throws InterruptedException
+    {
+        final long startNs = System.nanoTime();
+        Duration left = timeout;
+        while (true)
+        {
+            final int before = dropped;
+            final int read = commands.poll(limit, left);
+            final int handed = read - (dropped - before);
+            if (read == 0 || handed > 0 || left.isNegative())
+            {
+                return handed;
+            }
+            left = timeout.minusNanos(System.nanoTime() - startNs);
+        }
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return commands.isClosed();
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return commands.isServed();
+    }
+
+    @Override
+    public boolean savePosition(final Duration timeout) throws InterruptedException
+    {
+        return commands.savePosition(timeout);
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return commands.nextSequence();
+    }
+
+    @Override
+    public void close()
+    {
+        commands.close();
+    }
+}

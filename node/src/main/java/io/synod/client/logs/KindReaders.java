@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.synod.CommandHandler;
+import io.synod.MachineKind;
+import io.synod.OrderedLog;
+
+/** Finds the {@link MachineKind#reader} for a subscription to a named log. */
+final class KindReaders
+{
+    /** The kind of an atomic appender's target, which is unreadable without its reader. */
+    private static final String ATOMIC_TARGET = "atomic-target";
+    /** Bounds the search, because a loader may fail at the same provider again. */
+    private static final int MAX_FAILURES = 16;
+    private static final Map<String, MachineKind> FOUND = new ConcurrentHashMap<>();
+    private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
+
+    private KindReaders()
+    {
+    }
+
+    /** The kind is null for a log without a state machine. A kind that is not on the class path changes nothing. */
+    static CommandHandler of(final String kind, final OrderedLog log, final CommandHandler handler)
+    {
+        Objects.requireNonNull(handler, "handler must not be null");
+        final MachineKind found = kind == null ? null : FOUND.computeIfAbsent(kind, KindReaders::find);
+        if (found == null && ATOMIC_TARGET.equals(kind) && HAS_WARNED.compareAndSet(false, true))
+        {
+            System.getLogger("io.synod").log(System.Logger.Level.ERROR, "the " + log + " is the target of an atomic " +
+                "appender, and subscribers get envelopes and duplicates unless they use AtomicAppender.unwrap: add " +
+                "synod-partitions to the class path, and merge META-INF/services if you build a single jar");
+        }
+        return found == null ? handler : found.reader(log, handler);
+    }
+
+    /** The subscribing thread may belong to a pool whose class loader does not see the application. */
+    private static MachineKind find(final String kind)
+    {
+        final MachineKind found = find(kind, MachineKind.class.getClassLoader());
+        return found == null ? find(kind, Thread.currentThread().getContextClassLoader()) : found;
+    }
+
+    private static MachineKind find(final String kind, final ClassLoader loader)
+    {
+        final Iterator<MachineKind> providers = ServiceLoader.load(MachineKind.class, loader).iterator();
+        for (int failures = 0; failures < MAX_FAILURES; failures++)
+        {
+            try
+            {
+                while (providers.hasNext())
+                {
+                    final MachineKind provider = providers.next();
+                    if (kind.equals(provider.name()))
+                    {
+                        return provider;
+                    }
+                }
+                break;
+            }
+            catch (final ServiceConfigurationError ex)
+            {
+                System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a MachineKind cannot be loaded", ex);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import io.synod.Appender;
+import io.synod.CommandHandler;
+import io.synod.LogProducer;
+import io.synod.OrderedLog;
+import io.synod.ProducerOptions;
+import io.synod.Querier;
+import io.synod.Subscription;
+import io.synod.client.AdminRequests;
+import io.synod.client.Members;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.NamedSubscription;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.RemoteQuerier;
+import io.synod.client.aeron.RemoteSubscription;
+import io.synod.client.futures.LogFutures;
+import io.synod.handle.Handle;
+import io.synod.transport.keys.Party;
+import io.synod.transport.keys.Party.Right;
+
+/**
+ * Opens the appenders, queriers and subscriptions of one log, after checking the rights for them. They are closed with
+ * the client or node. This class does so for log 0, and {@link NamedLogAccess} for the others.
+ */
+public sealed class LogAccess permits NamedLogAccess
+{
+    final LogConnector connector;
+
+    LogAccess(final LogConnector connector)
+    {
+        this.connector = connector;
+    }
+
+    public LogConnector connector()
+    {
+        return connector;
+    }
+
+    public LogFutures futures()
+    {
+        return connector.futures;
+    }
+
+    /** This process's rights on the log. Throws if it has none. */
+    public Party party()
+    {
+        return connector.owner.party();
+    }
+
+    /** Throws if this process's credentials lack a right. */
+    public void require(final Right right)
+    {
+        party().require(right);
+    }
+
+    ClientConnection connect()
+    {
+        connector.refuseIfEnded();
+        return connector.channels.newConnection();
+    }
+
+    /** Opens a connection that the application polls. */
+    ClientConnection connectHandle()
+    {
+        return connect();
+    }
+
+    /** The member whose journal this process reads directly, or {@link AdminRequests#ALL} if there is none. */
+    int localMember()
+    {
+        final int nearest = connector.owner.nearest();
+        return nearest == Members.NOBODY ? AdminRequests.ALL : nearest;
+    }
+
+    public RemoteClient newClient()
+    {
+        return connector.newClient(connectHandle());
+    }
+
+    public Appender newAppender()
+    {
+        party().requireLog(Right.APPEND);
+        return newClient().asAppender();
+    }
+
+    public Appender newSubmitter()
+    {
+        require(Right.APPEND);
+        return newClient().asSubmitter();
+    }
+
+    public Querier newQuerier()
+    {
+        require(Right.READ);
+        return new RemoteQuerier(newClient().tended());
+    }
+
+    public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
+    {
+        require(Right.APPEND);
+        connector.refuseIfEnded();
+        return connector.futures.openProducer(
+            name, options, () -> connector.newClient(connect().carried()), LogConnector.LINGER_NS);
+    }
+
+    /** Opens subscriptions on {@code log} whose start has to be looked up. Throws if the log may not be read. */
+    public Starts starts(final OrderedLog log)
+    {
+        party().requireLog(Right.READ);
+        return new Starts(log, this::newClient, localMember(), Starts.TIMEOUT);
+    }
+
+    /** Subscribes to a stream from a member. */
+    public Subscription subscribe(final OrderedLog log, final long fromSequence, final CommandHandler handler)
+    {
+        SubscriptionNames.check(fromSequence);
+        party().requireLog(Right.READ);
+        final CommandHandler reader = readerOf(log, handler);
+        return connector.handles.keep(stream(fromSequence, reader, connector.handles::remove));
+    }
+
+    /** Returns the handler for the commands as they are stored. */
+    CommandHandler readerOf(final OrderedLog log, final CommandHandler handler)
+    {
+        return handler;
+    }
+
+    /** Opens a named subscription that reads {@code log}. On a node, it can also read from other members. */
+    public Subscription subscribe(
+        final OrderedLog log, final String name, final long fromSequence, final CommandHandler handler)
+    {
+        SubscriptionNames.check(name, fromSequence);
+        party().requireLog(Right.READ);
+        return connector.handles.keep(new NamedSubscription(connectHandle(), connector.owner.times(), name,
+            fromSequence, from -> log.subscribe(from, handler),
+            localMember() == AdminRequests.ALL ? null : from -> stream(from, handler, closed -> {}),
+            connector.handles::remove, connector.owner.fault()));
+    }
+
+    private RemoteSubscription stream(final long from, final CommandHandler handler, final Consumer<Handle> onClose)
+    {
+        return new RemoteSubscription(connectHandle(), connector.owner.times(), from, handler, onClose);
+    }
+
+    /** Runs a request on the client's I/O thread, and does not wait. Cancelling the future ends the request. */
+    public CompletableFuture<Void> call(final AdminCall call)
+    {
+        connector.refuseIfEnded();
+        return futures().call(call);
+    }
+}

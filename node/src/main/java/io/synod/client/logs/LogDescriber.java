@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+
+import io.synod.LogDescription;
+import io.synod.ReplicaInfo;
+import io.synod.SynodException;
+import io.synod.catalog.CatalogClient;
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.CatalogLink;
+import io.synod.client.AdminRequests;
+import io.synod.client.aeron.AdminCall;
+import io.synod.client.aeron.LogRoute;
+import io.synod.failure.Reason;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.RequestOutbox;
+
+/** One request to describe named logs: looks them up, and asks their replicas for their status. Never blocks. */
+final class LogDescriber
+{
+    /** The number of logs that are queried concurrently. */
+    private static final int LANES = 128;
+    private static final long REPEAT_NS = 1_000_000_000L;
+    private static final long CATALOG_WAIT_NS = 2_000_000_000L;
+    /** A replica counts as silent when no replica has responded for this long, so a busy cluster gets more time. */
+    private static final long PATIENCE_NS = 3_000_000_000L;
+    /** A member that is cut off may be the first to respond, so the others always get this long. */
+    private static final long LEAST_WAIT_NS = 500_000_000L;
+
+    private record Listing(List<CatalogEntry> entries, boolean isCurrent)
+    {
+    }
+
+    private final LogConnector connector;
+    private final CatalogLink link;
+    private final AtomicInteger next = new AtomicInteger();
+    /** The statuses of log 0, which have the zones, and show which members are not worth waiting for. */
+    private final Map<Integer, MemberStatus> nodes = new ConcurrentHashMap<>();
+    private volatile long respondedNs = System.nanoTime();
+
+    LogDescriber(final LogConnector connector, final CatalogLink link)
+    {
+        this.connector = connector;
+        this.link = link;
+    }
+
+    CompletableFuture<LogDescription> describe(final String name)
+    {
+        return describe(catalog -> catalog.find(name).thenApply(found -> found.stream().toList()))
+            .thenApply(found -> found.stream().findFirst().orElseThrow(() -> new SynodException(
+            Reason.NO_SUCH_LOG, "there is no log '" + name + "': check the name with 'synod log list'")));
+    }
+
+    CompletableFuture<List<LogDescription>> describeAll(final String prefix)
+    {
+        return describe(catalog -> catalog.list(prefix));
+    }
+
+    private CompletableFuture<List<LogDescription>> describe(
+        final Function<CatalogClient, CompletableFuture<List<CatalogEntry>>> lookup)
+    {
+        return lookUp(lookup).thenComposeAsync(listing -> listing.entries.isEmpty() ?
+            CompletableFuture.completedFuture(List.of()) : askNodes().thenComposeAsync(asked -> askLogs(listing)));
+    }
+
+    /** A local copy may lack logs, so only the catalog's leader can confirm that there is none. */
+    private CompletableFuture<Listing> lookUp(
+        final Function<CatalogClient, CompletableFuture<List<CatalogEntry>>> lookup)
+    {
+        final CompletableFuture<Listing> found =
+            lookup.apply(new CatalogClient(link, () -> 0)).thenApply(entries -> new Listing(entries, true));
+        final Executor later = CompletableFuture.delayedExecutor(CATALOG_WAIT_NS, TimeUnit.NANOSECONDS);
+        later.execute(() ->
+        {
+            if (!found.isDone())
+            {
+                // The first wait may have been spent on connecting, so the leader gets as long again.
+                final CompletableFuture<Boolean> unused = lookup.apply(new CatalogClient(link.local(), () -> 0))
+                    .thenApplyAsync(copy -> !copy.isEmpty() && found.complete(new Listing(copy, false)), later);
+            }
+        });
+        return found;
+    }
+
+    private CompletableFuture<Void> askNodes()
+    {
+        return connector.futures.call(ask(nodes, waitedNs -> !nodes.isEmpty() &&
+            (areAllIn(nodes, union(status -> status.voters | status.learners())) ||
+            (waitedNs >= LEAST_WAIT_NS && areAllIn(nodes, running())))));
+    }
+
+    private long running()
+    {
+        return nodes.isEmpty() ? ~MemberSet.EMPTY : union(status -> status.peers.stream()
+            .filter(MemberStatus.Peer::isHeard).mapToLong(peer -> MemberSet.of(peer.memberId())).sum());
+    }
+
+    private long union(final ToLongFunction<MemberStatus> members)
+    {
+        return nodes.values().stream().mapToLong(members).reduce(MemberSet.EMPTY, (some, more) -> some | more);
+    }
+
+    private static boolean areAllIn(final Map<Integer, MemberStatus> statuses, final long members)
+    {
+        return statuses.keySet().stream().filter(id -> MemberSet.contains(members, id)).count() ==
+            MemberSet.size(members);
+    }
+
+    /** Keeps asking all members, because the connection may not know some of them yet. */
+    private AdminCall ask(final Map<Integer, MemberStatus> statuses, final LongPredicate isComplete)
+    {
+        final AtomicLong startNs = new AtomicLong();
+        return new AdminCall(requests ->
+        {
+            startNs.set(System.nanoTime());
+            requests.ask(AdminRequests.ALL, REPEAT_NS, RequestOutbox::sendAskStatus, MemberStatus.class, (id, status) ->
+            {
+                if (statuses.put(id, status) == null)
+                {
+                    respondedNs = System.nanoTime();
+                }
+                return false;
+            });
+        }, client ->
+        {
+            final long nowNs = System.nanoTime();
+            return isComplete.test(nowNs - startNs.get()) ||
+                Math.min(nowNs - startNs.get(), nowNs - respondedNs) >= PATIENCE_NS;
+        });
+    }
+
+    private CompletableFuture<List<LogDescription>> askLogs(final Listing listing)
+    {
+        final LogDescription[] descriptions = new LogDescription[listing.entries.size()];
+        final CompletableFuture<?>[] lanes = new CompletableFuture<?>[Math.min(LANES, descriptions.length)];
+        Arrays.setAll(lanes, lane -> askNext(listing, descriptions));
+        return CompletableFuture.allOf(lanes).thenApply(done -> List.of(descriptions));
+    }
+
+    private CompletableFuture<Void> askNext(final Listing listing, final LogDescription[] descriptions)
+    {
+        final int index = next.getAndIncrement();
+        if (index >= descriptions.length)
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        final CatalogEntry entry = listing.entries.get(index);
+        final LogRoute route = new LogRoute(entry.name(), () -> {});
+        route.update(entry.id(), entry.nodes());
+        final long awaited = entry.actual().members() & ~(entry.absent() & entry.actual().voters()) & running();
+        final Map<Integer, MemberStatus> statuses = new ConcurrentHashMap<>();
+        return connector.open(route, entry.options(), 0).call(ask(statuses, waitedNs -> areAllIn(statuses, awaited)))
+            .thenComposeAsync(asked ->
+            {
+                descriptions[index] = new LogDescription(entry.info(), replicasOf(entry, statuses), listing.isCurrent);
+                return askNext(listing, descriptions);
+            });
+    }
+
+    private List<ReplicaInfo> replicasOf(final CatalogEntry entry, final Map<Integer, MemberStatus> statuses)
+    {
+        return IntStream.range(0, Long.SIZE).filter(id -> MemberSet.contains(entry.nodes(), id)).mapToObj(id ->
+        {
+            final String zone = nodes.values().stream().map(node -> node.placement.zones().get(id))
+                .filter(Objects::nonNull).findFirst().orElse("");
+            final MemberStatus status = statuses.get(id);
+            if (status == null || status.log == null)
+            {
+                final boolean isMissing = !MemberSet.contains(entry.actual().members() & ~entry.absent(), id);
+                return new ReplicaInfo(
+                    id, zone, isMissing ? ReplicaInfo.Role.MISSING : ReplicaInfo.Role.NOT_RESPONDING, -1, -1, -1);
+            }
+            return new ReplicaInfo(id, zone, roleOf(id, status, statuses.values()),
+                status.log.journalBytes() + status.log.snapshotBytes(), status.log.firstSequence(),
+                status.decidedSequence);
+        }).toList();
+    }
+
+    /** A leader that has been replaced may not know it yet. */
+    private static ReplicaInfo.Role roleOf(final int id, final MemberStatus status, final Collection<MemberStatus> all)
+    {
+        if (status.role() == MemberStatus.Role.LEADER &&
+            all.stream().allMatch(other -> other.leaderBallot <= status.leaderBallot))
+        {
+            return ReplicaInfo.Role.LEADER;
+        }
+        return MemberSet.contains(status.voters, id) ? ReplicaInfo.Role.FOLLOWER : ReplicaInfo.Role.LEARNER;
+    }
+}

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.Dependent;
+import io.synod.SynodException;
+import io.synod.client.futures.LogFutures;
+import io.synod.failure.Reason;
+import io.synod.handle.CloseOnce;
+import io.synod.handle.Closing;
+import io.synod.handle.Handle;
+import io.synod.handle.OpenHandles;
+
+/** The appenders, queriers and subscriptions that were opened on a log, and are closed with it. */
+public final class LogHandles
+{
+    /** Less than {@code AtExit} allows. A handler may be waiting for a request that only the close itself ends. */
+    private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final String log;
+    private final List<Dependent> dependents = new CopyOnWriteArrayList<>();
+    private final OpenHandles open = new OpenHandles();
+    private final CloseOnce closing = new CloseOnce();
+    private volatile boolean isClosed;
+
+    /**
+     * Starts without handles.
+     *
+     * @param log names the log in error messages.
+     */
+    LogHandles(final String log)
+    {
+        this.log = log;
+    }
+
+    /** Registers a handle for {@link #close}. It is closed even if another thread is closing the log concurrently. */
+    public <T extends Handle> T keep(final T handle)
+    {
+        open.add(handle);
+        if (isClosed)
+        {
+            handle.close();
+            refuseIfClosed();
+        }
+        return handle;
+    }
+
+    /** Called when a handle has released its resources. */
+    public void remove(final Handle handle)
+    {
+        open.remove(handle);
+    }
+
+    /** Makes {@link #close} close this first. Returns the action that undoes that. */
+    public Runnable closeFirst(final Dependent dependent)
+    {
+        dependents.add(dependent);
+        return () -> dependents.remove(dependent);
+    }
+
+    private void closeDependents(final long timeoutNs)
+    {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        dependents.forEach(Dependent::beginClose);
+        dependents.forEach(dependent -> dependent.finishClose(deadlineNs));
+    }
+
+    public void refuseIfClosed()
+    {
+        if (isClosed)
+        {
+            throw new SynodException(Reason.CLOSED, log + " was closed");
+        }
+    }
+
+    /** True once {@link #close} has begun. */
+    public boolean isClosed()
+    {
+        return isClosed;
+    }
+
+    /**
+     * Closes all handles, once.
+     *
+     * @param futures the log's futures.
+     * @param rest    closed last; may be null.
+     */
+    void close(final LogFutures futures, final AutoCloseable rest)
+    {
+        final boolean isHandling = open.isHandling() || futures.isInCallback();
+        if (!isClosed)
+        {
+            closeDependents(HANDOVER_NS);
+        }
+        closing.close(isHandling, () ->
+        {
+            isClosed = true;
+            Closing.closeAll(futures, open::closeAll, rest);
+        });
+        if (!isHandling)
+        {
+            // A handler must not wait here for itself: its own connection closes when it returns.
+            open.awaitReleased();
+            closeDependents(HANDLERS_NS);
+            futures.awaitCallbacks();
+        }
+    }
+}

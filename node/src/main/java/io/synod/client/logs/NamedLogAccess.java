@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.Appender;
+import io.synod.CommandHandler;
+import io.synod.OrderedLog;
+import io.synod.catalog.Catalog;
+import io.synod.client.AdminRequests;
+import io.synod.client.ClientCore;
+import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.LogRoute;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.client.futures.LogFutures;
+import io.synod.transport.keys.Party;
+import io.synod.transport.keys.Party.Right;
+
+/**
+ * Access to a named log. It has no thread, and no connection while it is not in use. Subscriptions read from any
+ * replica, also on a node.
+ */
+public final class NamedLogAccess extends LogAccess
+{
+    private final LogRoute route;
+    private final LogFutures futures;
+    /** The kind of its state machine; null if it has none. */
+    private final String machine;
+    /** Null until it is needed. */
+    private volatile Party party;
+
+    NamedLogAccess(final LogConnector connector, final LogRoute route, final String machine, final long lingerNs)
+    {
+        super(connector);
+        this.machine = machine;
+        this.route = route;
+        futures = connector.futures.newGuest(() -> connector.newClient(connect().carried()), lingerNs);
+    }
+
+    /** The route to the log's replicas. */
+    public LogRoute route()
+    {
+        return route;
+    }
+
+    @Override
+    public LogFutures futures()
+    {
+        return futures;
+    }
+
+    @Override
+    public Party party()
+    {
+        if (party == null)
+        {
+            super.party().requireNamedLogs();
+            party = route.id() == Catalog.ID ? super.party().onAllLogs() : super.party().on(route.name());
+        }
+        return party;
+    }
+
+    @Override
+    public void require(final Right right)
+    {
+        connector.refuseIfEnded();
+        if (route.id() == Catalog.ID)
+        {
+            // Its state machine checks the rights of each request.
+            super.party().requireNamedLogs();
+        }
+        else
+        {
+            party().require(right);
+        }
+    }
+
+    @Override
+    ClientConnection connect()
+    {
+        connector.refuseIfEnded();
+        party();
+        route.refuseIfFailed();
+        return connector.channels.newConnection(route);
+    }
+
+    /** Only the connection to log 0 learns of changes to the nodes, so this opens that one too. */
+    @Override
+    ClientConnection connectHandle()
+    {
+        connector.futures.connect();
+        return connect();
+    }
+
+    /** Opens a connection for backups, which the caller must close. */
+    public ClientConnection connectForBackup()
+    {
+        party().require(Right.ADMINISTER);
+        party().require(Right.READ);
+        return connectHandle();
+    }
+
+    @Override
+    int localMember()
+    {
+        return AdminRequests.ALL;
+    }
+
+    @Override
+    public Appender newAppender()
+    {
+        require(Right.APPEND);
+        return newClient().asAppender();
+    }
+
+    @Override
+    CommandHandler readerOf(final OrderedLog log, final CommandHandler handler)
+    {
+        return KindReaders.of(machine, log, handler);
+    }
+
+    /** Opens no session, so it writes nothing to the log and needs no right. */
+    public boolean awaitLeader(final Duration timeout) throws InterruptedException
+    {
+        try (RemoteClient client = newClient())
+        {
+            return LeaderWait.await(
+                () -> pollLeaderBallot(client), connector::refuseIfEnded, TimeUnit.NANOSECONDS.convert(timeout));
+        }
+    }
+
+    private static long pollLeaderBallot(final RemoteClient client)
+    {
+        client.poll(ClientCore.NO_COMMANDS);
+        return client.core().members().leaderBallot();
+    }
+}

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+
+import io.synod.Appender;
+import io.synod.Start;
+import io.synod.SynodException;
+import io.synod.client.AdminRequests;
+import io.synod.client.ClientCore;
+import io.synod.client.PositionSaver;
+import io.synod.client.StartFinder;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.client.aeron.WaitCause;
+import io.synod.failure.Reason;
+import io.synod.transport.client.StartFound;
+
+/** The blocking requests of one call to {@code subscribe}. They share a connection and a deadline. */
+final class StartLookup implements AutoCloseable
+{
+    private static final long MIN_PARK_NS = 1_000;
+    private static final long MAX_PARK_NS = 1_000_000;
+
+    private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
+    private final long beganNs = System.nanoTime();
+    private final RemoteClient client;
+    private final Start start;
+    private final Duration timeout;
+    private final StartFinder finder;
+
+    /** Takes ownership of the client. */
+    StartLookup(final RemoteClient client, final Start start, final Duration timeout)
+    {
+        this.client = client.asLookup();
+        this.start = start;
+        this.timeout = timeout;
+        finder = new StartFinder(client.core());
+    }
+
+    /** See {@link StartFinder#findEnd}. */
+    StartFound findEnd(final String name)
+    {
+        finder.findEnd(AdminRequests.LEADER, name);
+        return awaitResult();
+    }
+
+    /** See {@link StartFinder#findTime}. */
+    long findTime(final int memberId, final long timeNs)
+    {
+        finder.findTime(memberId, timeNs);
+        return awaitResult().sequence();
+    }
+
+    /** Saves a position. If the leader refuses, the subscription asks again and reports the refusal. */
+    void save(final String name, final long sequence)
+    {
+        final PositionSaver saver = new PositionSaver(client.core());
+        saver.save(name, sequence);
+        await(() -> !saver.isWaiting());
+    }
+
+    private StartFound awaitResult()
+    {
+        await(finder::isDone);
+        if (finder.result() == null)
+        {
+            throw failure(Reason.UNSUPPORTED, "the cluster runs a release before 0.1.0. Upgrade the members, or " +
+                "use Start.beginning() or subscribe from a sequence");
+        }
+        return finder.result();
+    }
+
+    private void await(final BooleanSupplier isDone)
+    {
+        while (true)
+        {
+            refuseIfInterrupted();
+            idle.idle(poll());
+            if (isDone.getAsBoolean())
+            {
+                return;
+            }
+            if (client.obstacle() == Appender.CLOSED)
+            {
+                throw failure(Reason.CLOSED, "the log was closed");
+            }
+            if (System.nanoTime() - beganNs >= timeout.toNanos())
+            {
+                throw timedOut();
+            }
+        }
+    }
+
+    private int poll()
+    {
+        try
+        {
+            return client.poll(ClientCore.NO_COMMANDS);
+        }
+        catch (final AgentTerminationException ex)
+        {
+            refuseIfInterrupted();
+            throw new SynodException(Reason.FAULTED, "cannot subscribe from " + start + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private void refuseIfInterrupted()
+    {
+        if (Thread.currentThread().isInterrupted())
+        {
+            throw failure(Reason.INTERRUPTED, "the thread was interrupted");
+        }
+    }
+
+    private SynodException timedOut()
+    {
+        final WaitCause cause = client.waitCause();
+        // A leader that was cut off from the other members a moment ago still looks healthy to its clients.
+        final Reason reason = cause.reason() == Reason.TIMED_OUT ? Reason.NO_LEADER : cause.reason();
+        return failure(reason, "no result within " + timeout.toSeconds() + " s: " + cause.text());
+    }
+
+    private SynodException failure(final Reason reason, final String cause)
+    {
+        return new SynodException(reason, "cannot subscribe from " + start + ": " + cause);
+    }
+
+    /** Disconnects from the members, even if this thread was interrupted. */
+    @Override
+    public void close()
+    {
+        final boolean wasInterrupted = Thread.interrupted();
+        try
+        {
+            client.close();
+        }
+        finally
+        {
+            if (wasInterrupted)
+            {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.logs;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import io.synod.CommandHandler;
+import io.synod.OrderedLog;
+import io.synod.Start;
+import io.synod.Subscription;
+import io.synod.client.AdminRequests;
+import io.synod.client.aeron.NamedSubscription;
+import io.synod.client.aeron.RemoteClient;
+import io.synod.transport.client.StartFound;
+
+/**
+ * Opens the subscriptions of a node or client whose start has to be looked up. The lookup is complete before
+ * {@code subscribe} returns, because nothing else guarantees that {@link Start#now} misses no later command.
+ *
+ * @param clients  opens a connection that is closed with the log.
+ * @param memberId the member whose log unnamed subscriptions read, or {@link AdminRequests#ALL}.
+ * @param timeout  the limit for one call.
+ */
+public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberId, Duration timeout)
+{
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** Whether a subscription without a name needs a lookup. */
+    public static boolean needsLookup(final Start start)
+    {
+        return start.kind() == Start.Kind.NOW || start.kind() == Start.Kind.TIME;
+    }
+
+    /** Opens a subscription that {@link #needsLookup}. */
+    public Subscription subscribe(final Start start, final CommandHandler handler)
+    {
+        Objects.requireNonNull(handler, "handler");
+        final long sequence;
+        try (StartLookup lookup = new StartLookup(clients.get(), start, timeout))
+        {
+            sequence = start.kind() == Start.Kind.NOW ?
+                lookup.findEnd("").sequence() : lookup.findTime(memberId, timeNs(start));
+        }
+        if (start.kind() == Start.Kind.NOW)
+        {
+            return log.subscribe(sequence, handler);
+        }
+        final Start from = sequence == 1 ? Start.beginning() : Start.sequence(sequence);
+        return new FromTime(timeNs(start), handler, filter -> log.subscribe(from, filter));
+    }
+
+    public Subscription subscribe(final String name, final Start start, final CommandHandler handler)
+    {
+        SubscriptionNames.check(name);
+        Objects.requireNonNull(handler, "handler");
+        final long sequence = start.kind() == Start.Kind.BEGINNING ? 0 : firstPosition(name, start);
+        if (sequence != 0 && start.kind() == Start.Kind.TIME)
+        {
+            return new FromTime(timeNs(start), handler, filter -> log.subscribe(name, sequence, filter));
+        }
+        final Subscription subscription = log.subscribe(name, Math.max(1, sequence), handler);
+        final boolean isExact = start.kind() == Start.Kind.NOW || start.kind() == Start.Kind.SEQUENCE;
+        if (isExact && subscription instanceof NamedSubscription named)
+        {
+            named.requireFirstCommand();
+        }
+        return subscription;
+    }
+
+    /**
+     * Returns where a new name starts, or 0 if the name has a position. A new name is saved here, so that an
+     * application that stops before its first poll does not get a later start the next time.
+     */
+    private long firstPosition(final String name, final Start start)
+    {
+        try (StartLookup lookup = new StartLookup(clients.get(), start, timeout))
+        {
+            final StartFound end = lookup.findEnd(name);
+            if (end.savedSequence() != 0)
+            {
+                return 0;
+            }
+            final long sequence = switch (start.kind())
+            {
+                case SEQUENCE -> start.sequence();
+                case TIME -> lookup.findTime(AdminRequests.ALL, timeNs(start));
+                default -> end.sequence();
+            };
+            // A leader does not save a position beyond the end of its log.
+            if (start.kind() != Start.Kind.SEQUENCE || sequence <= end.sequence())
+            {
+                lookup.save(name, sequence);
+            }
+            return sequence;
+        }
+    }
+
+    /** The conversion saturates, for times after the year 2262. */
+    private static long timeNs(final Start start)
+    {
+        final Instant time = start.time();
+        return time.isBefore(Instant.EPOCH) ? 0 :
+            TimeUnit.NANOSECONDS.convert(Duration.ofSeconds(time.getEpochSecond(), time.getNano()));
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs.agent;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.Replicas;
+import io.synod.catalog.Roll;
+import io.synod.catalog.Site;
+import io.synod.logs.HostedLog;
+import io.synod.logs.LogHost;
+import io.synod.logs.LogPlan;
+import io.synod.member.metrics.MemberMetrics;
+import io.synod.member.metrics.Metric;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
+import io.synod.transport.client.MemberOrder;
+
+/** Adapts the logs of a {@link LogHost} for the catalog's agent. */
+final class HostedReplicas implements Replicas
+{
+    private static final long RETRY_NS = 1_000_000_000L;
+
+    private final int memberId;
+    private final Site site;
+    private final LogHost host;
+    private final ReplicaImports imports;
+    private final Runnable wake;
+    /** The logs that are being opened or deleted. */
+    private final Map<Integer, CompletableFuture<Void>> busy = new ConcurrentHashMap<>();
+    /** The logs whose new options could not be stored, with the time of the last attempt. */
+    private final Map<Integer, Long> unstored = new ConcurrentHashMap<>();
+
+    /** {@code site} has the node's options. */
+    HostedReplicas(
+        final int memberId, final Site site, final LogHost host, final ReplicaImports imports, final Runnable wake)
+    {
+        this.memberId = memberId;
+        this.site = site;
+        this.host = host;
+        this.imports = imports;
+        this.wake = wake;
+    }
+
+    @Override
+    public Local nodes()
+    {
+        return new Local(false, false, MemberSet.EMPTY, rollOf(host.nodes()), false, host.nodes().get(Metric.HEARS),
+            null, false);
+    }
+
+    private static Roll rollOf(final MemberMetrics metrics)
+    {
+        final Membership members = metrics.control().membership();
+        return members == null ? Roll.NONE : new Roll(members.epoch(), members.voters(), members.learners());
+    }
+
+    @Override
+    public void onUpgraded()
+    {
+        host.context().isUpgraded().set(true);
+    }
+
+    @Override
+    public Site site()
+    {
+        final int priority = host.nodes().control().priority(site.priority());
+        return priority == site.priority() ? site : new Site(site.zone(), priority);
+    }
+
+    @Override
+    public void alter(final CatalogEntry entry)
+    {
+        final int id = entry.id();
+        final HostedLog log = host.log(id);
+        if (log == null || busy.containsKey(id))
+        {
+            return;
+        }
+        final Long failedNs = unstored.get(id);
+        if (!log.plan().options().equals(entry.options()) ||
+            (failedNs != null && System.nanoTime() - failedNs >= RETRY_NS))
+        {
+            unstored.put(id, System.nanoTime());
+            await(id, host.alter(log, entry.options()).thenRun(() -> unstored.remove(id)));
+        }
+    }
+
+    @Override
+    public Collection<Integer> ids()
+    {
+        return host.logs().stream().map(log -> log.plan().id()).toList();
+    }
+
+    @Override
+    public Local replica(final int id)
+    {
+        if (busy.containsKey(id))
+        {
+            return Local.BUSY;
+        }
+        final HostedLog log = host.log(id);
+        if (log == null)
+        {
+            return imports.failed(id);
+        }
+        final Throwable fault = log.fault();
+        // A restored founder waits for the others, which never come if the log was dropped.
+        if (fault == null && log.isRecovering() && !imports.isDropped(id))
+        {
+            return Local.BUSY;
+        }
+        final String cause = fault == null ? null : fault.getMessage() == null ? fault.toString() : fault.getMessage();
+        return new Local(false, log.plan().isJoining(), log.plan().founders(), rollOf(log.metrics()), log.isLeader(),
+            log.metrics().get(Metric.HEARS), cause, log.isRemoved());
+    }
+
+    @Override
+    public String refusalOfReplica(final boolean isNewLog)
+    {
+        return host.heap().refusalOfReplica(isNewLog);
+    }
+
+    @Override
+    public void found(final CatalogEntry entry, final long founders)
+    {
+        await(entry.id(), imports.prepare(new LogPlan(entry.id(), entry.name(), founders, false, entry.options()))
+            .thenCompose(host::reopen));
+        final HostedLog log = host.log(entry.id());
+        if (log != null && entry.wanted().leader() == memberId)
+        {
+            log.metrics().control().leadFirst();
+        }
+    }
+
+    @Override
+    public void join(final CatalogEntry entry)
+    {
+        await(entry.id(), host.reopen(new LogPlan(entry.id(), entry.name(), MemberSet.EMPTY, true, entry.options())));
+    }
+
+    @Override
+    public void delete(final int id)
+    {
+        unstored.remove(id);
+        imports.forget(id);
+        await(id, host.delete(id));
+    }
+
+    boolean isBusy(final int id)
+    {
+        return busy.containsKey(id);
+    }
+
+    /** The host reports failures, and the replica's state shows them. */
+    void await(final int id, final CompletableFuture<Void> change)
+    {
+        busy.put(id, change);
+        final CompletableFuture<Void> unused = change.whenComplete((done, failure) ->
+        {
+            busy.remove(id, change);
+            if (failure == null)
+            {
+                wake.run();
+            }
+        });
+    }
+
+    @Override
+    public void change(final int id, final int epoch, final MemberOrder order)
+    {
+        final HostedLog log = host.log(id);
+        if (log != null)
+        {
+            log.change(epoch, order);
+        }
+    }
+}

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs.agent;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Collectors;
+
+import io.synod.LogOptions;
+import io.synod.MachineContext;
+import io.synod.MachineKind;
+import io.synod.NamedLogs;
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateLimit;
+import io.synod.logs.HostedLog;
+import io.synod.protocol.ConfigException;
+import io.synod.transport.client.AlarmKind;
+
+/** Creates the state machines of a node's named logs, and maintains their {@link StateLimit}s. */
+final class NamedMachines
+{
+    private final int memberId;
+    private final NamedLogs logs;
+    private final Map<String, MachineKind> kinds = new TreeMap<>();
+    /** The names of Synod's own kinds, which run no code of the application. */
+    private final Set<String> builtIn;
+    private final Set<Limited> limited = ConcurrentHashMap.newKeySet();
+
+    /** A given kind replaces a service provider with the same name. */
+    NamedMachines(final int memberId, final NamedLogs logs, final Collection<MachineKind> given)
+    {
+        this.memberId = memberId;
+        this.logs = logs;
+        ServiceLoader.load(MachineKind.class).forEach(kind -> kinds.putIfAbsent(kind.name(), kind));
+        builtIn = kinds.values().stream().filter(kind -> kind.getClass().getName().startsWith("io.synod."))
+            .map(MachineKind::name).collect(Collectors.toCollection(HashSet::new));
+        given.forEach(kind -> kinds.put(kind.name(), kind));
+        given.forEach(kind -> builtIn.remove(kind.name()));
+    }
+
+    /** Returns null for a log without a state machine. */
+    ReplicatedStateMachine create(final HostedLog log)
+    {
+        final String name = log.plan().options().machine().orElse(null);
+        if (name == null)
+        {
+            return null;
+        }
+        final MachineKind kind = kinds.get(name);
+        if (kind == null)
+        {
+            throw new ConfigException("there is no state machine of the kind '" + name + "', only " + kinds.keySet() +
+                ": register it on every member, with NodeBuilder.machineKind or as a service provider");
+        }
+        final ReplicatedStateMachine machine = Objects.requireNonNull(
+            kind.create(new Context(log)), () -> "the kind '" + name + "' returned no state machine");
+        if (builtIn.contains(name))
+        {
+            log.trustMachine();
+        }
+        if (machine.limit() != null)
+        {
+            final Limited upkeep = new Limited(log, machine.limit());
+            limited.add(upkeep);
+            log.onClose(() -> limited.remove(upkeep));
+        }
+        return machine;
+    }
+
+    /** Raises the alarms of the state machines, and submits their own commands. */
+    void upkeep()
+    {
+        limited.forEach(Limited::upkeep);
+    }
+
+    /** A state machine with a limit. If the limit throws, only its log stops. */
+    private final class Limited
+    {
+        private final HostedLog log;
+        private final StateLimit limit;
+        private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+        Limited(final HostedLog log, final StateLimit limit)
+        {
+            this.log = log;
+            this.limit = limit;
+        }
+
+        void upkeep()
+        {
+            try
+            {
+                if (log.takesPart())
+                {
+                    showAlarm(limit.alarm());
+                    submit(last.isDone() ? limit.ownCommand() : null);
+                }
+            }
+            catch (final Throwable ex)
+            {
+                log.fail(ex);
+            }
+        }
+
+        private void showAlarm(final String alarm)
+        {
+            if (alarm == null)
+            {
+                log.metrics().alarms().clear(AlarmKind.STATE_FULL);
+            }
+            else
+            {
+                log.metrics().alarms().raise(AlarmKind.STATE_FULL, alarm);
+            }
+        }
+
+        /** If the command is lost, the limit returns it again while it is still needed. */
+        private void submit(final byte[] command)
+        {
+            if (command != null)
+            {
+                last = logs.logAsync(log.plan().name()).thenCompose(found ->
+                    found.logId() == log.plan().id() ?
+                        found.appendAsync(command) : CompletableFuture.completedFuture(0L));
+            }
+        }
+    }
+
+    private final class Context implements MachineContext
+    {
+        private final HostedLog log;
+
+        Context(final HostedLog log)
+        {
+            this.log = log;
+        }
+
+        @Override
+        public String logName()
+        {
+            return log.plan().name();
+        }
+
+        @Override
+        public int logId()
+        {
+            return log.plan().id();
+        }
+
+        @Override
+        public LogOptions options()
+        {
+            return log.plan().options();
+        }
+
+        @Override
+        public int memberId()
+        {
+            return memberId;
+        }
+
+        @Override
+        public NamedLogs logs()
+        {
+            return logs;
+        }
+
+        @Override
+        public boolean isLeader()
+        {
+            return log.isLeader();
+        }
+
+        @Override
+        public ScheduledExecutorService executor()
+        {
+            return log.executor();
+        }
+
+        @Override
+        public void reportLag(final String reader, final long commands)
+        {
+            log.lags().compute(reader, (key, old) -> commands < 0 ? null : commands);
+        }
+
+        @Override
+        public void reportUnknownLag(final String reader)
+        {
+            log.lags().put(reader, HostedLog.UNKNOWN_LAG);
+        }
+
+        @Override
+        public void reportStoppedPartitions(final String reader, final int partitions)
+        {
+            log.stoppedPartitions().compute(reader, (key, old) -> partitions > 0 ? partitions : null);
+        }
+
+        @Override
+        public void onClose(final Runnable action)
+        {
+            log.onClose(Objects.requireNonNull(action, "action must not be null"));
+        }
+    }
+}

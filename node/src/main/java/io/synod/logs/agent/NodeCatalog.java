@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs.agent;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+import io.synod.MachineKind;
+import io.synod.catalog.Catalog;
+import io.synod.catalog.CatalogAgent;
+import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.ReplicaCheck;
+import io.synod.catalog.Roll;
+import io.synod.catalog.Site;
+import io.synod.catalog.ZoneCheck;
+import io.synod.client.logs.ClusterLogs;
+import io.synod.logs.HostedLog;
+import io.synod.logs.LogHost;
+import io.synod.logs.LogSurvey;
+import io.synod.member.metrics.Metric;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.Daemon;
+
+/** Starts the named logs of a node, and runs its {@link CatalogAgent} on a thread. */
+public final class NodeCatalog implements AutoCloseable
+{
+    private static final long UPKEEP_NS = 100_000_000L;
+
+    private final int memberId;
+    private final LogHost host;
+    private final NamedMachines machines;
+    private final ReplicaImports imports;
+    private final HostedReplicas replicas;
+    private final CatalogAgent agent;
+    private final Thread thread;
+    private ReplicaCheck check;
+    private volatile boolean isClosed;
+
+    public NodeCatalog(
+        final int memberId,
+        final Site site,
+        final LogHost host,
+        final ClusterLogs logs,
+        final Collection<MachineKind> kinds)
+    {
+        this.memberId = memberId;
+        this.host = host;
+        machines = new NamedMachines(memberId, logs, kinds);
+        final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
+        final Runnable wake = () -> LockSupport.unpark(runner);
+        thread = runner;
+        imports = new ReplicaImports(host.context().node(), host.heap(), logs, id -> catalog().isDropped(id));
+        replicas = new HostedReplicas(memberId, site, host, imports, wake);
+        agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.link(),
+            wake, System.nanoTime());
+    }
+
+    public void start()
+    {
+        host.nodes().control().removeOnlyIf(agent::mayRemove);
+        imports.deleteIncomplete();
+        host.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
+        check = new ReplicaCheck(memberId, replicas);
+        thread.start();
+    }
+
+    /** This node's copy of the catalog, which may be out of date. */
+    Catalog catalog()
+    {
+        return agent.catalog();
+    }
+
+    /** For the survey's thread, after {@link #start}. */
+    public LogSurvey.CatalogView view(final long nowNs)
+    {
+        final HostedLog own = host.log(Catalog.ID);
+        final boolean isOpen = own != null && own.fault() == null;
+        // Read before the copy, which is then at least as new, or empty because the replica was opened again.
+        final boolean hasCaughtUp =
+            isOpen && own.metrics().get(Metric.CAUGHT_UP) == 1 && host.nodes().get(Metric.CAUGHT_UP) == 1;
+        final Catalog catalog = catalog();
+        final boolean isCurrent = hasCaughtUp && catalog.entry(Catalog.ID).actual().epoch() > 0;
+        final ReplicaCheck.Result result =
+            check.look(catalog, isCurrent, isOpen && own.metrics().get(Metric.LEADER_BALLOT) != Ballot.NONE, nowNs);
+        final List<CatalogEntry> entries = catalog.entries();
+        final Roll nodes = replicas.nodes().roll();
+        return new LogSurvey.CatalogView(entries.stream().skip(1).map(this::listed).toList(), result.notes(),
+            result.unreadiness(), ZoneCheck.zonesOf(catalog.zones(), nodes),
+            isCurrent ? ZoneCheck.risksOf(entries, catalog.zones(), nodes) : List.of());
+    }
+
+    private LogSurvey.Listed listed(final CatalogEntry entry)
+    {
+        final boolean isMissing = entry.actual().voters() != MemberSet.EMPTY &&
+            MemberSet.contains(entry.wanted().voters(), memberId) && host.log(entry.id()) == null;
+        return new LogSurvey.Listed(entry.name(), entry.isSettled(), isMissing);
+    }
+
+    private void run()
+    {
+        try
+        {
+            long upkeptNs = System.nanoTime();
+            while (!isClosed)
+            {
+                final long nowNs = System.nanoTime();
+                final long waitNs = agent.work(nowNs);
+                if (nowNs - upkeptNs >= UPKEEP_NS)
+                {
+                    upkeptNs = nowNs;
+                    machines.upkeep();
+                }
+                // An interrupt means nothing to this thread, and would keep it from sleeping.
+                Thread.interrupted();
+                LockSupport.parkNanos(waitNs);
+            }
+        }
+        catch (final Throwable ex)
+        {
+            if (!isClosed)
+            {
+                host.stopNode(ex);
+            }
+        }
+    }
+
+    /** Ends the thread after its current step. The host rejects what that step asks once the node is closing. */
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        LockSupport.unpark(thread);
+        imports.close();
+    }
+}

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.logs.agent;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntPredicate;
+
+import org.agrona.IoUtil;
+
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.backup.BackupInput;
+import io.synod.backup.BackupSummary;
+import io.synod.backup.Restore;
+import io.synod.backup.RestoreMark;
+import io.synod.catalog.ImportSource;
+import io.synod.catalog.Replicas;
+import io.synod.catalog.Roll;
+import io.synod.diagnosis.StatusWords;
+import io.synod.hosting.HeapBudget;
+import io.synod.journal.DiskStorage;
+import io.synod.logs.LogDirectories;
+import io.synod.logs.LogPlan;
+import io.synod.logs.NamedConfig;
+import io.synod.member.config.MemberConfig;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.aeron.Daemon;
+
+/**
+ * Writes the directories of founders whose log starts from a backup ({@link ImportSource}), one at a time, on a thread
+ * that exists only meanwhile. A directory is written under {@code logs/restoring}, and renamed when it is complete. So
+ * after a crash a founder has either the whole backup or no directory, and then it starts over.
+ */
+final class ReplicaImports implements AutoCloseable
+{
+    /** Disk space that a restore leaves to the other logs, in addition to an eighth of its own size. */
+    private static final long SPARE_BYTES = 16 << 20;
+    private static final long CLOSE_TIMEOUT_S = 10;
+
+    private final MemberConfig node;
+    private final HeapBudget heap;
+    private final NamedLogs logs;
+    private final IntPredicate dropped;
+    private final LogDirectories directories;
+    private final Path staging;
+    private final ThreadPoolExecutor thread;
+    private final Map<Integer, String> failures = new ConcurrentHashMap<>();
+
+    /** {@code dropped} tests whether the catalog has dropped the log with an id. */
+    ReplicaImports(final MemberConfig node, final HeapBudget heap, final NamedLogs logs, final IntPredicate dropped)
+    {
+        this.node = node;
+        this.heap = heap;
+        this.logs = logs;
+        this.dropped = dropped;
+        directories = new LogDirectories(node.directory());
+        staging = directories.of(LogPlan.CATALOG).resolveSibling("restoring");
+        thread = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+            new Daemon("synod-restore-" + node.memberId()), new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** Deletes a directory that was not completed. Call this at startup, too. */
+    void deleteIncomplete()
+    {
+        IoUtil.delete(staging.toFile(), true);
+    }
+
+    /** Returns the plan to open, once the directory is ready. For an ordinary log, the future is complete already. */
+    CompletableFuture<LogPlan> prepare(final LogPlan plan)
+    {
+        if (!ImportSource.isIn(plan.options()))
+        {
+            return CompletableFuture.completedFuture(plan);
+        }
+        final LogPlan formed =
+            new LogPlan(plan.id(), plan.name(), plan.founders(), false, ImportSource.removeFrom(plan.options()));
+        final CompletableFuture<LogPlan> prepared = new CompletableFuture<>();
+        thread.execute(() ->
+        {
+            try
+            {
+                write(formed, ImportSource.of(plan.options()));
+                prepared.complete(formed);
+            }
+            catch (final Throwable ex)
+            {
+                deleteIncomplete();
+                final Throwable cause = ex instanceof ExecutionException ? ex.getCause() : ex;
+                failures.put(plan.id(), cause.getMessage() == null ? cause.toString() : cause.getMessage());
+                prepared.completeExceptionally(cause);
+            }
+        });
+        return prepared;
+    }
+
+    /** The state of a replica whose directory could not be written; null for any other. */
+    Replicas.Local failed(final int id)
+    {
+        final String cause = failures.get(id);
+        return cause == null ? null :
+            new Replicas.Local(false, false, MemberSet.EMPTY, Roll.NONE, false, MemberSet.EMPTY, cause, false);
+    }
+
+    /** Call this when the replica is deleted. */
+    void forget(final int id)
+    {
+        failures.remove(id);
+    }
+
+    /** Whether the log was dropped, or its creation has started over under another id. */
+    boolean isDropped(final int id)
+    {
+        return dropped.test(id);
+    }
+
+    private void write(final LogPlan plan, final ImportSource source)
+        throws IOException, InterruptedException, ExecutionException
+    {
+        final Path directory = directories.of(plan.id());
+        if (RestoreMark.read(directory).origin() != 0)
+        {
+            return;
+        }
+        // Members deliver messages with all rights, so the client's credentials would not limit the receivers.
+        if (plan.options().machine().isPresent() && plan.options().property("outbox").isPresent())
+        {
+            throw new IOException("a log that sends messages cannot be restored into a running cluster");
+        }
+        final OrderedLog upload = openUpload(plan.name(), source);
+        checkDisk(source.length());
+        final LogDirectories staged = new LogDirectories(staging);
+        final BackupSummary backup = Restore.restore(
+            new BackupInput("the uploaded backup",
+            () -> new UploadChannel(upload, source.length(), () -> isDropped(plan.id()))),
+            staged.of(plan.id()), NamedConfig.journal(node.journal(), node.replica().limits(), plan.id()),
+            source.through(), () -> staged.write(plan));
+        checkHeap(plan, backup);
+        Files.move(staged.of(plan.id()), directory, StandardCopyOption.ATOMIC_MOVE);
+        try (FileChannel parent = FileChannel.open(directory.getParent(), StandardOpenOption.READ))
+        {
+            parent.force(true);
+        }
+        deleteIncomplete();
+    }
+
+    private OrderedLog openUpload(final String log, final ImportSource source)
+        throws IOException, InterruptedException, ExecutionException
+    {
+        final String name = ImportSource.uploadName(log);
+        final long timeoutS = UploadChannel.PATIENCE.toSeconds();
+        try
+        {
+            if (source.is(logs.find(name).get(timeoutS, TimeUnit.SECONDS)))
+            {
+                final OrderedLog upload = logs.logAsync(name).get(timeoutS, TimeUnit.SECONDS);
+                if (upload.logId() == source.uploadId())
+                {
+                    return upload;
+                }
+            }
+        }
+        catch (final TimeoutException ex)
+        {
+            throw new IOException("the catalog does not respond: run 'synod doctor', and repeat the restore", ex);
+        }
+        throw new IOException("its uploaded backup does not exist, or was dropped: repeat the restore");
+    }
+
+    private void checkDisk(final long length) throws IOException
+    {
+        DiskStorage.makeDirectory(staging);
+        final long free = Files.getFileStore(staging).getUsableSpace();
+        final long needed = length + length / 8 + SPARE_BYTES;
+        if (free < needed)
+        {
+            throw new IOException("its disk has " + StatusWords.bytes(free) + " free, and the log needs " +
+                StatusWords.bytes(needed) + ": free some space, and repeat the restore");
+        }
+    }
+
+    /** A store takes more heap than its snapshot has bytes, and a node whose heap is exhausted stops with all logs. */
+    private void checkHeap(final LogPlan plan, final BackupSummary backup) throws IOException
+    {
+        final long needed = backup.head().snapshot() == null ? 0 : backup.head().snapshot().length();
+        if (plan.options().machine().filter("store"::equals).isPresent() && needed > heap.freeForNewLogs())
+        {
+            throw new IOException("its heap has " + StatusWords.bytes(heap.freeForNewLogs()) + " free for new logs, " +
+                "and the store needs more than " + StatusWords.bytes(needed) + ": restart it with a larger -Xmx");
+        }
+    }
+
+    /** Ends the restore in progress, and waits for that, so that it does not write to a closed node's directory. */
+    @Override
+    public void close()
+    {
+        thread.shutdownNow();
+        try
+        {
+            thread.awaitTermination(CLOSE_TIMEOUT_S, TimeUnit.SECONDS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,364 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.clients;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongUnaryOperator;
+
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.feed.TimeSearch;
+import io.synod.member.config.MemberConfig;
+import io.synod.server.Feeds;
+import io.synod.server.LogScope;
+import io.synod.server.NodeClients;
+import io.synod.server.ResponseLinks;
+import io.synod.server.RightsCheck;
+import io.synod.server.Sender;
+import io.synod.server.Senders;
+import io.synod.session.Claimant;
+import io.synod.transport.aeron.ClientIngress;
+import io.synod.transport.aeron.Sleeper;
+import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.client.ClientIdentity;
+import io.synod.transport.client.CommandsEncoder;
+import io.synod.transport.client.LogNote;
+import io.synod.transport.client.ReplyEncoder;
+import io.synod.transport.client.ReplyOutbox;
+import io.synod.transport.client.RequestInbox;
+
+/**
+ * The streams to clients. The replica thread sends responses. It also opens a client's command stream on the first
+ * subscription; from then on only the feeder thread uses that stream, until it hands it back to be closed.
+ */
+public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
+{
+    /**
+     * A message to the feeder thread.
+     *
+     * @param outbox   the client's outbox; null if nothing is to be sent.
+     * @param from     the first sequence of a subscription, the slot that a backup must reach, or the byte limit of a
+     *                 {@link Kind#CREDIT}.
+     * @param commands for {@link Kind#FORGET}, the stream that the feeder must hand back.
+     */
+    public record Order(
+        Kind kind,
+        long connectionId,
+        CommandsEncoder outbox,
+        long id,
+        long from,
+        long bytesPerSecond,
+        ReplyStreams.Shared commands)
+    {
+    }
+
+    /** What the feeder must do. */
+    public enum Kind
+    {
+        SUBSCRIBE, CREDIT, UNSUBSCRIBE, BACK_UP, FORGET
+    }
+
+    /** The streams of one connection. */
+    private static final class Link
+    {
+        private final ReplyStreams.Shared answers;
+        private final String channel;
+        private final int commandsStreamId;
+        /** The credentials that opened the connection, as in {@link Sender#owner}. */
+        private final long owner;
+        private ReplyStreams.Shared commands;
+        private CommandsEncoder commandsOutbox;
+
+        private Link(
+            final ReplyStreams.Shared answers, final String channel, final int commandsStreamId, final long owner)
+        {
+            this.owner = owner;
+            this.answers = answers;
+            this.channel = channel;
+            this.commandsStreamId = commandsStreamId;
+        }
+    }
+
+    /** A version of the peer schema. */
+    private static final int SESSION_OWNERS_SINCE_VERSION = 2;
+
+    private final ClientIngress ingress;
+    private final TransportConfig config;
+    private final ClientIdentity identity;
+    private final int memberId;
+    private final Long2ObjectHashMap<Link> links = new Long2ObjectHashMap<>();
+    private final ReplyStreams replies;
+    private final ReplyStreams commands;
+    private final Senders senders;
+    private final NodeClients clients;
+    private final LogScope scope;
+    private Runnable onClose = () -> {};
+    private final NanoClock clock = SystemNanoClock.INSTANCE;
+    private final List<ReplyStreams.Shared> leaving = new ArrayList<>();
+    /** Polled only by the feeder thread. */
+    public final Queue<Order> orders = new ConcurrentLinkedQueue<>();
+    /** Time searches for the feeder thread; at most one per connection. */
+    public final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
+    /** The feeder thread, which sleeps while it has no orders and nothing to send. */
+    public final Sleeper feeder;
+    /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
+    public final Queue<ReplyStreams.Shared> forgotten = new ConcurrentLinkedQueue<>();
+    public final Audit audit;
+
+    public AeronResponseLinks(final MemberWiring wiring, final MemberConfig member)
+    {
+        ingress = wiring.streams().ingress();
+        replies = wiring.streams().replies;
+        commands = wiring.streams().commands;
+        senders = wiring.streams().senders;
+        clients = wiring.streams().clients;
+        scope = wiring.scope();
+        audit = wiring.streams().audit;
+        feeder = wiring.feeder();
+        config = member.transport();
+        identity = member.identity();
+        memberId = member.memberId();
+    }
+
+    /** Wraps an inbox with access control, if there is a key file. */
+    public RequestInbox checked(
+        final RequestInbox inbox, final LongUnaryOperator sessionOwners, final RightsCheck.Authorizer authorizer)
+    {
+        return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, scope, this::sender,
+            new RightsCheck.Owners(this::ownerOf, sessionOwners), authorizer,
+            line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
+    }
+
+    private Sender sender()
+    {
+        return senders.of(ingress.sender());
+    }
+
+    private long ownerOf(final long connectionId)
+    {
+        final Link link = links.get(connectionId);
+        return link == null ? 0 : link.owner;
+    }
+
+    /** The owner id of the current request's sender; 0 without a key file. */
+    private long owner()
+    {
+        return config.keys().isEmpty() ? 0 : sender().owner();
+    }
+
+    /**
+     * The owner of the session being opened. While clients without credentials are allowed, the cluster may include
+     * older members that reject a session with an owner.
+     */
+    public long sessionOwner(final int clusterVersion)
+    {
+        return ingress.isOpen() && clusterVersion < SESSION_OWNERS_SINCE_VERSION ? 0 : owner();
+    }
+
+    /**
+     * While clients without credentials are allowed, they claim no names: they will need the same names later, with
+     * credentials.
+     */
+    public Claimant claimant()
+    {
+        return ingress.isOpen() && ingress.sender().isMember() ? Claimant.ANONYMOUS : sender().claimant(scope);
+    }
+
+    /** Whether the sender of the current request may see everything that is stored. */
+    public boolean mayReadLog()
+    {
+        return scope.mayReadLog(ingress.sender());
+    }
+
+    /** Whether the credentials of the current request apply to a named log. */
+    public boolean reaches(final String logName)
+    {
+        return ingress.sender().reaches(logName);
+    }
+
+    /** Whether the status for the current request may contain a note. */
+    public boolean maySee(final LogNote note)
+    {
+        return sender().maySee(note);
+    }
+
+    /** The sender's name in the key file; empty for members, and without a key file. */
+    public String client()
+    {
+        return config.keys().isEmpty() ? "" : ingress.sender().name();
+    }
+
+    /** The number of datagrams that failed authentication or were replayed. */
+    public long refusedDatagrams()
+    {
+        return ingress.refusedDatagrams();
+    }
+
+    @Override
+    public ReplyOutbox open(
+        final long connectionId, final int repliesStreamId, final int commandsStreamId, final String channel)
+    {
+        final ReplyStreams.Shared answers = replies.join(owner(), channel, repliesStreamId);
+        if (answers == null)
+        {
+            return null;
+        }
+        links.put(connectionId, new Link(answers, channel, commandsStreamId, owner()));
+        return new ReplyEncoder(identity, memberId, connectionId, answers.stream);
+    }
+
+    @Override
+    public boolean isNamedLog()
+    {
+        return identity.groupId() != 0;
+    }
+
+    @Override
+    public NodeClients clients()
+    {
+        return clients;
+    }
+
+    @Override
+    public void onClose(final Runnable action)
+    {
+        onClose = action;
+    }
+
+    @Override
+    public boolean isFailed(final long connectionId)
+    {
+        return links.get(connectionId).answers.stream.isFailed();
+    }
+
+    @Override
+    public void close(final long connectionId)
+    {
+        final Link link = links.remove(connectionId);
+        if (link != null)
+        {
+            replies.leave(link.answers);
+            takeFromFeeder(connectionId, link);
+        }
+    }
+
+    /** Asks the feeder to hand back the command stream, which is then closed. */
+    private void takeFromFeeder(final long connectionId, final Link link)
+    {
+        if (link.commands != null)
+        {
+            leaving.add(link.commands);
+            order(new Order(Kind.FORGET, connectionId, null, 0, 0, 0, link.commands));
+            link.commands = null;
+        }
+    }
+
+    @Override
+    public void subscribe(final long connectionId, final long subscriptionId, final long fromSequence)
+    {
+        final CommandsEncoder outbox = commandsOutbox(connectionId);
+        if (outbox != null)
+        {
+            order(new Order(Kind.SUBSCRIBE, connectionId, outbox, subscriptionId, fromSequence, 0, null));
+        }
+    }
+
+    @Override
+    public void credit(final long connectionId, final long subscriptionId, final long byteLimit)
+    {
+        if (isNamedLog())
+        {
+            order(new Order(Kind.CREDIT, connectionId, null, subscriptionId, byteLimit, 0, null));
+        }
+    }
+
+    @Override
+    public void search(final TimeSearch search)
+    {
+        searches.add(search);
+        feeder.wake();
+    }
+
+    @Override
+    public void backUp(final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
+    {
+        final CommandsEncoder outbox = commandsOutbox(connectionId);
+        if (outbox != null)
+        {
+            order(new Order(Kind.BACK_UP, connectionId, outbox, backupId, leastSlot, bytesPerSecond, null));
+        }
+    }
+
+    /** Returns the outbox of a client's command stream, opening it if needed; null if it cannot be opened now. */
+    private CommandsEncoder commandsOutbox(final long connectionId)
+    {
+        final Link link = links.get(connectionId);
+        if (link == null)
+        {
+            return null;
+        }
+        if (link.commands != null && link.commands.stream.isFailed())
+        {
+            takeFromFeeder(connectionId, link);
+        }
+        if (link.commands == null)
+        {
+            link.commands = isNamedLog() ? commands.join(link.owner, link.channel, link.commandsStreamId) :
+                commands.openAlone(link.channel, link.commandsStreamId);
+            if (link.commands == null)
+            {
+                return null;
+            }
+            link.commandsOutbox = new CommandsEncoder(identity, memberId, connectionId, link.commands.stream);
+        }
+        return link.commandsOutbox;
+    }
+
+    @Override
+    public void unsubscribe(final long connectionId, final long subscriptionId)
+    {
+        order(new Order(Kind.UNSUBSCRIBE, connectionId, null, subscriptionId, 0, 0, null));
+    }
+
+    /** Closes the streams that the feeder has given back. */
+    public int work()
+    {
+        int workCount = 0;
+        for (ReplyStreams.Shared gone = forgotten.poll(); gone != null; gone = forgotten.poll())
+        {
+            leaving.remove(gone);
+            commands.leave(gone);
+            workCount++;
+        }
+        return workCount;
+    }
+
+    private void order(final Order order)
+    {
+        orders.add(order);
+        feeder.wake();
+    }
+
+    /** Call this only when the feeder's thread has ended. */
+    @Override
+    public void close()
+    {
+        onClose.run();
+        onClose = () -> {};
+        links.forEach((final Long connectionId, final Link link) ->
+        {
+            replies.leave(link.answers);
+            if (link.commands != null)
+            {
+                commands.leave(link.commands);
+            }
+        });
+        leaving.forEach(commands::leave);
+        links.clear();
+        leaving.clear();
+    }
+}

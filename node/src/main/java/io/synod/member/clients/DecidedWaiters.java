@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.clients;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+import org.agrona.collections.ArrayUtil;
+
+/**
+ * The threads that wait in a blocking poll for this member to decide another slot. Without waiters, the replica thread
+ * only compares one number per iteration. Otherwise it wakes one thread, which wakes the others.
+ */
+public final class DecidedWaiters
+{
+    private static final long NOBODY = Long.MAX_VALUE;
+
+    private final LongSupplier decidedThrough;
+    /** One for each open subscription that has waited before. Replaced on every change. */
+    private volatile Waiter[] waiters = {};
+    /** The lowest decided slot that a waiting thread has seen. */
+    private final AtomicLong wakeAfter = new AtomicLong(NOBODY);
+    /** Whether the next thread that stops waiting must wake the others. */
+    private final AtomicBoolean isRelayDue = new AtomicBoolean();
+    private volatile Throwable fault;
+
+    /** The wait state of one subscription. */
+    static final class Waiter
+    {
+        /** Null while it does not wait. */
+        private volatile Thread thread;
+        private volatile boolean isRemoved;
+        private boolean isAdded;
+    }
+
+    public DecidedWaiters(final LongSupplier decidedThrough)
+    {
+        this.decidedThrough = decidedThrough;
+    }
+
+    long decidedThrough()
+    {
+        return decidedThrough.getAsLong();
+    }
+
+    /**
+     * Called by the replica thread in every iteration, with the slot that it has published. It needs no memory fence:
+     * the next call sees a thread that this one misses.
+     */
+    public void onStep(final long publishedThrough)
+    {
+        if (publishedThrough > wakeAfter.getAcquire())
+        {
+            wakeAfter.set(NOBODY);
+            isRelayDue.set(true);
+            for (final Waiter waiter : waiters)
+            {
+                final Thread thread = waiter.thread;
+                if (thread != null)
+                {
+                    LockSupport.unpark(thread);
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Waits until a slot after the given one is decided, or the waiter is removed. May return early. */
+    void await(final Waiter waiter, final long seenThrough, final long maxNs)
+    {
+        if (!waiter.isAdded)
+        {
+            add(waiter);
+        }
+        waiter.thread = Thread.currentThread();
+        try
+        {
+            wakeAfter.accumulateAndGet(seenThrough, Math::min);
+            if (decidedThrough() <= seenThrough && fault == null && !waiter.isRemoved)
+            {
+                LockSupport.parkNanos(this, maxNs);
+            }
+        }
+        finally
+        {
+            waiter.thread = null;
+            if (isRelayDue.getAndSet(false))
+            {
+                wakeAll();
+            }
+        }
+    }
+
+    private synchronized void add(final Waiter waiter)
+    {
+        waiter.isAdded = true;
+        if (!waiter.isRemoved)
+        {
+            waiters = ArrayUtil.add(waiters, waiter);
+        }
+    }
+
+    /** Ends the current wait and all later ones. Any thread may call this. */
+    synchronized void remove(final Waiter waiter)
+    {
+        waiter.isRemoved = true;
+        waiters = ArrayUtil.remove(waiters, waiter);
+        LockSupport.unpark(waiter.thread);
+    }
+
+    private void wakeAll()
+    {
+        for (final Waiter waiter : waiters)
+        {
+            LockSupport.unpark(waiter.thread);
+        }
+    }
+
+    /** A fault has stopped the node, so nothing more will be decided. */
+    public void onFault(final Throwable cause)
+    {
+        fault = cause;
+        wakeAll();
+    }
+
+    /** Null while the node runs. */
+    Throwable fault()
+    {
+        return fault;
+    }
+}

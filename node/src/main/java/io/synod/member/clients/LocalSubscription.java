@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.clients;
+
+import java.util.function.Consumer;
+
+import io.synod.CommandHandler;
+import io.synod.LogTruncatedException;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.feed.EntryReader;
+import io.synod.feed.LogCursor;
+import io.synod.handle.WaitingSubscription;
+import io.synod.protocol.Entry;
+import io.synod.transport.client.BatchCursor;
+
+/**
+ * Reads the log from the mapped journal of the node in this process, without copying. The node unmaps the journal only
+ * between two polls.
+ */
+public final class LocalSubscription extends WaitingSubscription
+{
+    /** Truncation wakes no reader, so a reader must wake periodically to unmap truncated files. */
+    private static final long MAX_WAIT_NS = 1_000_000_000L;
+
+    private final EntryReader reader;
+    private final LogCursor cursor;
+    private final DecidedWaiters waiters;
+    private final DecidedWaiters.Waiter waiter = new DecidedWaiters.Waiter();
+    private final CommandHandler handler;
+    private final Consumer<LocalSubscription> onClose;
+    private final Entry entry = new Entry();
+    private final BatchCursor commands = new BatchCursor();
+    /** The last decided slot at the time of the last poll. */
+    private long seenThrough;
+
+    public LocalSubscription(
+        final EntryReader reader,
+        final DecidedWaiters waiters,
+        final long fromSequence,
+        final CommandHandler handler,
+        final Consumer<LocalSubscription> onClose)
+    {
+        this.reader = reader;
+        this.waiters = waiters;
+        this.handler = handler;
+        this.onClose = onClose;
+        cursor = new LogCursor(reader);
+        cursor.seek(fromSequence);
+    }
+
+    @Override
+    public int poll(final int limit)
+    {
+        if (!use.tryUse())
+        {
+            return 0;
+        }
+        try
+        {
+            return read(limit);
+        }
+        finally
+        {
+            endUse();
+        }
+    }
+
+    private int read(final int limit)
+    {
+        final long decided = waiters.decidedThrough();
+        seenThrough = decided;
+        int handed = 0;
+        while (handed < limit && !use.isClosing() && cursor.read(decided, entry))
+        {
+            commands.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
+                .skipTo(cursor.nextSequence());
+            while (handed < limit && !use.isClosing() && commands.next())
+            {
+                commands.handTo(handler, entry.timeNs());
+                cursor.moveTo(commands.sequence() + 1);
+                handed++;
+            }
+        }
+        if (handed == 0)
+        {
+            reader.releaseTruncated();
+            if (cursor.isTruncated())
+            {
+                throw new LogTruncatedException(cursor.nextSequence(), cursor.firstSequence());
+            }
+        }
+        return handed;
+    }
+
+    @Override
+    public void await(final long maxNs)
+    {
+        waiters.await(waiter, seenThrough, Math.min(maxNs, MAX_WAIT_NS));
+    }
+
+    @Override
+    protected void refuseIfFaulted()
+    {
+        final Throwable fault = waiters.fault();
+        if (fault != null)
+        {
+            throw new SynodException(
+                Reason.FAULTED, "the node has stopped because of a fault: " + fault.getMessage(), fault);
+        }
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return cursor.nextSequence();
+    }
+
+    @Override
+    protected void letGo()
+    {
+        waiters.remove(waiter);
+        onClose.accept(this);
+    }
+}

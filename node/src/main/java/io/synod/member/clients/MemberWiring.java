@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.clients;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import io.synod.member.storage.SnapshotThreads;
+import io.synod.server.LogScope;
+import io.synod.transport.FrameSink;
+import io.synod.transport.aeron.Sleeper;
+
+/**
+ * Connects a member to the node that hosts it.
+ *
+ * @param peers      takes the frames for other members.
+ * @param syncer     woken when there are records to sync.
+ * @param feeder     woken when there is something to send to subscribers or peers.
+ * @param writers    writes the snapshots.
+ * @param reports    takes errors that do not stop the member.
+ * @param scope      determines which credentials reach the log.
+ * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
+ */
+public record MemberWiring(
+    NodeStreams streams,
+    FrameSink peers,
+    Sleeper syncer,
+    Sleeper feeder,
+    SnapshotThreads writers,
+    Consumer<Throwable> reports,
+    LogScope scope,
+    AtomicBoolean isUpgraded)
+{
+}

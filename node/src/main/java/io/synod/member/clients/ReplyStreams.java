@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.clients;
+
+import java.util.HashMap;
+import java.util.Map;
+
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import io.synod.transport.aeron.ResponseLink;
+
+/**
+ * A node's streams of one kind, responses or subscription data: one to each client process, shared by its connections
+ * to all logs.
+ */
+final class ReplyStreams
+{
+    /** A failed stream is opened again at most once a second: each attempt may do a DNS lookup. */
+    private static final long REOPEN_AFTER_NS = 1_000_000_000L;
+
+    /** The stream for all connections that name the same channel and stream id. */
+    static final class Shared
+    {
+        final ResponseLink stream;
+        private final String key;
+        private final long openedNs;
+        private int connections;
+
+        private Shared(final String key, final ResponseLink stream, final long openedNs)
+        {
+            this.key = key;
+            this.stream = stream;
+            this.openedNs = openedNs;
+        }
+    }
+
+    /** Opens a stream; returns null if it is rejected. */
+    @FunctionalInterface
+    interface Opener
+    {
+        ResponseLink open(String channel, int streamId, int termLength);
+    }
+
+    private final Opener opener;
+    private final int termLength;
+    private final Map<String, Shared> byKey = new HashMap<>();
+    private final NanoClock clock = SystemNanoClock.INSTANCE;
+
+    ReplyStreams(final Opener opener, final int termLength)
+    {
+        this.opener = opener;
+        this.termLength = termLength;
+    }
+
+    /** Adds a connection to a stream, which is opened if needed. Returns null if the stream is rejected. */
+    Shared join(final long owner, final String channel, final int streamId)
+    {
+        final String key = owner + " " + streamId + " " + channel;
+        Shared shared = byKey.get(key);
+        final long nowNs = clock.nanoTime();
+        if (shared == null || shared.stream.isFailed() && nowNs - shared.openedNs >= REOPEN_AFTER_NS)
+        {
+            final ResponseLink stream = opener.open(channel, streamId, termLength);
+            if (stream == null)
+            {
+                return null;
+            }
+            // Connections that use a failed one keep it until they connect again.
+            shared = new Shared(key, stream, nowNs);
+            byKey.put(key, shared);
+        }
+        shared.connections++;
+        return shared;
+    }
+
+    /** Opens a stream that no other connection joins. Returns null if the stream is rejected. */
+    Shared openAlone(final String channel, final int streamId)
+    {
+        final ResponseLink stream = opener.open(channel, streamId, termLength);
+        if (stream == null)
+        {
+            return null;
+        }
+        final Shared alone = new Shared("", stream, clock.nanoTime());
+        alone.connections++;
+        return alone;
+    }
+
+    /** Removes a connection. The last one closes the stream. */
+    void leave(final Shared shared)
+    {
+        shared.connections--;
+        if (shared.connections == 0)
+        {
+            byKey.remove(shared.key, shared);
+            shared.stream.close();
+        }
+    }
+}

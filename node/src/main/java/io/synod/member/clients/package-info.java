@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Connects a member to its clients: the Aeron streams for responses, and subscriptions in the same process.
+ * <p>
+ * May import: member.config, member.storage, server, feed, handle, and the modules below this one.
+ */
+@Internal
+package io.synod.member.clients;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.config;
+
+import io.synod.retention.RetentionConfig;
+import io.synod.server.ClientLimits;
+
+/**
+ * Options that can change while a member runs: retention, client limits and log level. {@code maxBytes} caps the log's
+ * size, unless it is {@link RetentionConfig#ALL}.
+ */
+public record LiveOptions(RetentionConfig retention, long maxBytes, ClientLimits clients, LogLevel logLevel)
+{
+    public static final LiveOptions DEFAULT =
+        new LiveOptions(RetentionConfig.all(), RetentionConfig.ALL, ClientLimits.NONE, LogLevel.INFO);
+
+    public LiveOptions withRetention(final RetentionConfig newRetention)
+    {
+        return new LiveOptions(newRetention, maxBytes, clients, logLevel);
+    }
+
+    public LiveOptions withMaxBytes(final long newMaxBytes)
+    {
+        return new LiveOptions(retention, newMaxBytes, clients, logLevel);
+    }
+
+    public LiveOptions withClients(final ClientLimits newClients)
+    {
+        return new LiveOptions(retention, maxBytes, newClients, logLevel);
+    }
+
+    public LiveOptions withLogLevel(final LogLevel newLevel)
+    {
+        return new LiveOptions(retention, maxBytes, clients, newLevel);
+    }
+}

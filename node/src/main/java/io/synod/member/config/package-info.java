@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * The configuration of a member, and the options that can change while it runs.
+ * <p>
+ * May import: retention, server, desk, and the modules below this one.
+ */
+@Internal
+package io.synod.member.config;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import io.synod.protocol.ConfigException;
+import io.synod.transport.aeron.MemberAddresses;
+
+/** Tracks the nodes that apply to be admitted or to change their address. They repeat their application. */
+final class Applicants
+{
+    /** An applicant that has been silent for this long is gone. */
+    private static final long SILENCE_NS = 3_000_000_000L;
+
+    private final long[] digests = new long[Long.SIZE];
+    private final String[] addresses = new String[Long.SIZE];
+    private final long[] heardNs = new long[Long.SIZE];
+    private final long[] sinceNs = new long[Long.SIZE];
+
+    void hear(final int id, final long digest, final String address, final long nowNs)
+    {
+        if (!isThere(id, nowNs) || digests[id] != digest)
+        {
+            sinceNs[id] = nowNs;
+        }
+        digests[id] = digest;
+        addresses[id] = address;
+        heardNs[id] = nowNs;
+    }
+
+    boolean isThere(final int id, final long nowNs)
+    {
+        if (addresses[id] == null || nowNs - heardNs[id] > SILENCE_NS)
+        {
+            return false;
+        }
+        try
+        {
+            MemberAddresses.parse(id + "=" + addresses[id]);
+            return true;
+        }
+        catch (final ConfigException malformed)
+        {
+            return false;
+        }
+    }
+
+    /** How long an applicant has been applying, since its first application or {@link #restartWait}. */
+    long waitedNs(final int id, final long nowNs)
+    {
+        return nowNs - sinceNs[id];
+    }
+
+    /** Makes an applicant wait the full time again. */
+    void restartWait(final int id, final long nowNs)
+    {
+        sinceNs[id] = nowNs;
+    }
+
+    long digest(final int id)
+    {
+        return digests[id];
+    }
+
+    String address(final int id)
+    {
+        return addresses[id];
+    }
+}

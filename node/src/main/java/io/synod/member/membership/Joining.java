@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+
+/**
+ * Applies to a cluster for admission, and starts with the membership in the reply. If the member was admitted earlier,
+ * or the membership has changed since formation, the membership comes from a file and no application is sent.
+ */
+public final class Joining implements Beginning
+{
+    /** Sends an application to a member. */
+    @FunctionalInterface
+    public interface Voice
+    {
+        boolean sendApplication(int to);
+    }
+
+    private static final long INTERVAL_NS = 200_000_000L;
+
+    private final int memberId;
+    private final long ownDigest;
+    private final long peers;
+    private final MembershipFile file;
+    private final Voice voice;
+    private KnownMembers members;
+    private long askedNs = Long.MIN_VALUE / 2;
+
+    /** Resumes from the file, if it exists. {@code memberId} is the id that this member has or applies for. */
+    public Joining(
+        final int memberId,
+        final long peers,
+        final long ownDigest,
+        final MembershipFile file,
+        final Voice voice)
+    {
+        this.memberId = memberId;
+        this.ownDigest = ownDigest;
+        this.peers = peers;
+        this.file = file;
+        this.voice = voice;
+        members = file.read();
+        if (members != null && Group.digestsIn(members.description())[memberId] != ownDigest)
+        {
+            throw new ConfigException("dataDirectory: member " + memberId + " of this cluster has another data " +
+                "directory, or was removed. Start it with that directory, or with an empty directory and --join.");
+        }
+    }
+
+    @Override
+    public int work(final long nowNs)
+    {
+        if (isFormed() || nowNs - askedNs < INTERVAL_NS)
+        {
+            return 0;
+        }
+        askedNs = nowNs;
+        int sent = 0;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            sent += voice.sendApplication(peer) ? 1 : 0;
+        }
+        return sent;
+    }
+
+    @Override
+    public boolean isFormed()
+    {
+        return members != null;
+    }
+
+    @Override
+    public long missing()
+    {
+        return isFormed() ? MemberSet.EMPTY : peers;
+    }
+
+    @Override
+    public KnownMembers members()
+    {
+        return members;
+    }
+
+    @Override
+    public void onAdmission(
+        final int from, final long fromSlot, final long formation, final DirectBuffer description)
+    {
+        if (!isFormed() && Group.digestsIn(description)[memberId] == ownDigest)
+        {
+            members = new KnownMembers(description, fromSlot, formation);
+            file.write(members);
+        }
+    }
+
+    @Override
+    public void onHello(
+        final int from,
+        final long incarnationDigest,
+        final boolean wantsAnswer,
+        final long origin,
+        final long[] known)
+    {
+        // A peer that tries to form a cluster with this member learns the membership later.
+    }
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import java.util.function.IntPredicate;
+
+import io.synod.member.config.MemberConfig;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.replica.ReplicaView;
+import io.synod.transport.aeron.MemberAddresses;
+import io.synod.transport.aeron.PeerChannels;
+import io.synod.transport.client.ClusterMembers;
+
+/**
+ * Keeps streams open to the current members, and looks for the members that do not hear from this one. A named log uses
+ * the streams of log 0, and neither opens nor closes any.
+ */
+final class MemberStreams
+{
+    /** For how many intervals an unreachable member is tried at one address before its other one is tried. */
+    private static final int INTERVALS_PER_ADDRESS = 8;
+
+    private final int memberId;
+    private final boolean ownsStreams;
+    private final MemberAddresses configured;
+    private final ReplicaView view;
+    private final Group group;
+    private final PeerChannels peers;
+    private MemberTable table;
+    private ClusterMembers members;
+    private int followedEpoch;
+    private long tried;
+    private long strangers;
+
+    MemberStreams(final MemberConfig config, final ReplicaView view, final PeerChannels peers)
+    {
+        memberId = config.memberId();
+        ownsStreams = !config.isNamed();
+        configured = config.members();
+        this.view = view;
+        group = view.group();
+        this.peers = peers;
+        follow();
+    }
+
+    /** The membership; null if it has not changed since the cluster was formed. */
+    ClusterMembers members()
+    {
+        return members;
+    }
+
+    /** The epoch of the membership that the streams are open for. */
+    int followedEpoch()
+    {
+        return followedEpoch;
+    }
+
+    void follow()
+    {
+        followedEpoch = group.epoch();
+        table = MemberTable.of(group.description());
+        members = group.epoch() == 1 ? null :
+            new ClusterMembers(group.epoch(), table.voters(), table.learners(), table.addresses());
+        if (!ownsStreams)
+        {
+            return;
+        }
+        final long all = table.members();
+        for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
+        {
+            openAsInLog(id);
+        }
+        for (int id = 0; id < Long.SIZE; id++)
+        {
+            if (!MemberSet.contains(group.known(), id))
+            {
+                peers.close(id);
+            }
+        }
+    }
+
+    private void openAsInLog(final int id)
+    {
+        if (id != memberId && !table.address(id).isEmpty())
+        {
+            peers.open(MemberAddresses.parse(id + "=" + table.address(id)).address(id));
+        }
+    }
+
+    /** Looks up the members that do not hear from this one again. Their host names may resolve differently by now. */
+    void findPeers()
+    {
+        tried++;
+        final boolean isSoughtElsewhere = group.epoch() != 1 && tried % INTERVALS_PER_ADDRESS == 0;
+        final long others = ownsStreams ? group.peersOf(memberId) : MemberSet.EMPTY;
+        for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
+        {
+            if (!isReached(id))
+            {
+                if (isSoughtElsewhere)
+                {
+                    openInTurn(id);
+                }
+                peers.findAgain(id);
+            }
+        }
+    }
+
+    /** Alternates between a member's address in the log and its configured address, because either may be obsolete. */
+    private void openInTurn(final int id)
+    {
+        final boolean isByLog = tried % (2 * INTERVALS_PER_ADDRESS) == 0;
+        if (!table.address(id).isEmpty() && (isByLog || !configured.contains(id)))
+        {
+            openAsInLog(id);
+        }
+        else if (configured.contains(id))
+        {
+            peers.open(configured.address(id));
+        }
+    }
+
+    /** Opens a stream to a non-member that has sent an application. */
+    void openToStranger(final int id, final String address)
+    {
+        if (ownsStreams)
+        {
+            strangers = MemberSet.with(strangers, id);
+            peers.open(MemberAddresses.parse(id + "=" + address).address(id));
+        }
+    }
+
+    /** Closes the streams to silent non-members. Nodes that have since become members keep theirs. */
+    void closeToStrangers(final IntPredicate isSilent)
+    {
+        for (int id = MemberSet.first(strangers); id != MemberSet.NOBODY; id = MemberSet.next(strangers, id))
+        {
+            final boolean isKnown = MemberSet.contains(group.known(), id);
+            if (!isKnown && isSilent.test(id))
+            {
+                peers.close(id);
+            }
+            if (isKnown || isSilent.test(id))
+            {
+                strangers = MemberSet.without(strangers, id);
+            }
+        }
+    }
+
+    /** Whether a member hears from this one. Receiving from it does not prove that its address here is correct. */
+    boolean isReached(final int id)
+    {
+        return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);
+    }
+}

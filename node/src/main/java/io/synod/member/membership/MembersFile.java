@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import io.synod.journal.StorageFault;
+import io.synod.transport.PeerIdentity;
+
+/**
+ * The file {@code members}: the digests of the incarnations that may vote. It is written once, when the cluster forms
+ * and before this member participates. It is a text file:
+ *
+ * <pre>
+ *   synod-members 1
+ *   0 91f0c2ba0e44d601
+ *   1 03ee5d1f7a90b2c4
+ *   crc 5e1f09aa
+ * </pre>
+ */
+public record MembersFile(Path directory)
+{
+    /**
+     * The digest of a member that was absent when the others formed the cluster. Like a member that has lost its disk,
+     * it counts as a voter but cannot vote, and it is admitted in the same way.
+     */
+    static final long NOT_MET = 1;
+
+    private static final String NAME = "members";
+    private static final String HEAD = "synod-members 1";
+
+    /** The digests by member id, 0 where there is no member; null if the cluster has not formed. */
+    public long[] read()
+    {
+        final Path path = directory.resolve(NAME);
+        if (!Files.exists(path))
+        {
+            return null;
+        }
+        try
+        {
+            return parse(path, Files.readAllLines(path, StandardCharsets.US_ASCII));
+        }
+        catch (final IOException ex)
+        {
+            throw new StorageFault(path.toString(), StorageFault.NO_POSITION, "cannot be read: " + ex, ex);
+        }
+    }
+
+    private static long[] parse(final Path path, final List<String> lines)
+    {
+        final int last = lines.size() - 1;
+        if (last < 1 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
+        {
+            throw unreadable(path, lines);
+        }
+        final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
+        for (final String line : lines.subList(1, last))
+        {
+            final int space = line.indexOf(' ');
+            digests[Integer.parseInt(line.substring(0, space))] =
+                Long.parseUnsignedLong(line.substring(space + 1), 16);
+        }
+        return digests;
+    }
+
+    /** Writes digests as {@link #read} returns them, atomically: after a crash the file is complete or missing. */
+    void write(final long[] digests)
+    {
+        final StringBuilder text = new StringBuilder(HEAD).append('\n');
+        for (int memberId = 0; memberId < digests.length; memberId++)
+        {
+            if (digests[memberId] != 0)
+            {
+                text.append(memberId).append(' ').append(String.format("%016x", digests[memberId])).append('\n');
+            }
+        }
+        try
+        {
+            SealedText.store(directory, NAME, text);
+        }
+        catch (final IOException ex)
+        {
+            throw notWritten(directory, NAME, ex);
+        }
+    }
+
+    /** An unreadable file with a valid checksum is not damaged: another release wrote it. */
+    static StorageFault unreadable(final Path path, final List<String> lines)
+    {
+        final StorageFault fault =
+            new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
+        return SealedText.isSealed(lines) ? fault : fault.asDamage();
+    }
+
+    static StorageFault notWritten(final Path directory, final String name, final IOException reason)
+    {
+        return new StorageFault(
+            directory.resolve(name).toString(), StorageFault.NO_POSITION, "cannot be written: " + reason, reason);
+    }
+}

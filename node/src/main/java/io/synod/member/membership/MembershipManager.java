@@ -1,0 +1,518 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.member.config.MemberConfig;
+import io.synod.member.metrics.MemberControl;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.ConfigException.Prospect;
+import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.MembershipDescriptor;
+import io.synod.protocol.Proposal;
+import io.synod.protocol.Role;
+import io.synod.protocol.Slot;
+import io.synod.quorum.Group;
+import io.synod.quorum.Membership;
+import io.synod.quorum.Quorum;
+import io.synod.replica.Replica;
+import io.synod.replica.ReplicaView;
+import io.synod.transport.AdmissionSender;
+import io.synod.transport.Admissions;
+import io.synod.transport.Greetings;
+import io.synod.transport.aeron.PeerChannels;
+import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MemberChange;
+import io.synod.transport.client.MemberOrder;
+
+/**
+ * Manages membership changes on a member: tracks applicants, proposes operators' changes, promotes the learners that
+ * replace voters, and writes each new membership to its file. The safety rules are in the core
+ * ({@code docs/internals/protocol-membership.md} 11).
+ */
+public final class MembershipManager implements Admissions, Greetings
+{
+    private static final long INTERVAL_NS = 1_000_000_000L;
+
+    /** How long a member must have been unreachable before its new address is written to the log. */
+    private static final long MOVED_NS = 2 * INTERVAL_NS;
+
+    /** How long a member must have been silent before it is replaced automatically. */
+    private static final long LOST_NS = 5 * INTERVAL_NS;
+
+    /** A removed member that hears from no voter stops after this time; sooner if a peer has confirmed the removal. */
+    private static final long LONELY_NS = 60_000_000_000L;
+    private static final long TOLD_NS = 5 * INTERVAL_NS;
+
+    /** The retry interval for the file. A disk may stay full for a long time, and each attempt blocks. */
+    private static final long REWRITE_NS = 1_000_000_000L;
+
+    private final int memberId;
+    private final boolean isNamed;
+    private final String ownAddress;
+    private final String configured;
+    private final Replica replica;
+    private final ReplicaView view;
+    private final Group group;
+    private final AdmissionSender sender;
+    private final Formation.Voice hellos;
+    private final MembershipFile file;
+    private final long formation;
+    private final long patienceNs;
+    private final int windowSlots;
+    private final BooleanSupplier hasOlderMember;
+    /** The members, even silent ones, whose release does not support membership changes. */
+    private final LongSupplier oldSpeakers;
+    private final Applicants applicants = new Applicants();
+    private final MemberStreams streams;
+    private int seenEpoch;
+    private long seenNs;
+    private final Consumer<Throwable> reports;
+    private final Membership begun;
+    private int writtenEpoch;
+    /** When to retry after the file could not be written. */
+    private long writableNs = Long.MIN_VALUE;
+    private long triedNs;
+    private long removedNs = Long.MAX_VALUE;
+    /** The newest epoch in which, according to a peer, this node is not a member. */
+    private int goneEpoch;
+    private long nowNs;
+    private MemberControl control;
+    private boolean isLeadingFirst;
+
+    public MembershipManager(
+        final MemberConfig config,
+        final Replica replica,
+        final PeerChannels peers,
+        final StrangerMessages strangers,
+        final KnownMembers begun,
+        final BooleanSupplier hasOlderMember,
+        final LongSupplier oldSpeakers,
+        final Consumer<Throwable> reports)
+    {
+        this.reports = reports;
+        this.oldSpeakers = oldSpeakers;
+        this.hasOlderMember = hasOlderMember;
+        hellos = strangers.hellos();
+        patienceNs = config.replica().timing().leaderTimeoutNs();
+        windowSlots = config.replica().limits().windowSlots();
+        memberId = config.memberId();
+        isNamed = config.isNamed();
+        configured = config.members().toString();
+        ownAddress = config.members().address(memberId).endpoint();
+        this.replica = replica;
+        sender = strangers.admissions();
+        view = replica.view();
+        group = view.group();
+        formation = begun.formation();
+        file = new MembershipFile(config.directory());
+        this.begun = Group.membershipIn(begun.description());
+        writtenEpoch = this.begun.epoch();
+        streams = new MemberStreams(config, view, peers);
+        seenEpoch = group.epoch();
+    }
+
+    /** Call this before the first iteration. */
+    public void obey(final MemberControl newControl)
+    {
+        control = newControl;
+        control.givenPriority = group.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
+        control.durable = begun;
+        isLeadingFirst = control.leadsFirst;
+    }
+
+    /** The membership; null if it has not changed since the cluster was formed. */
+    public ClusterMembers members()
+    {
+        return streams.members();
+    }
+
+    /** The membership, in the format of the option {@code members}. */
+    public String addresses()
+    {
+        return members() == null ? configured : members().addresses();
+    }
+
+    public void work(final long now)
+    {
+        nowNs = now;
+        if (group.epoch() != seenEpoch)
+        {
+            seenEpoch = group.epoch();
+            seenNs = now;
+        }
+        if (group.epoch() != streams.followedEpoch() && now - seenNs >= patienceNs)
+        {
+            // Delayed, so that a removed or replaced member can still learn of the change.
+            streams.follow();
+        }
+        if (view.isRemoved() || isToldGone())
+        {
+            leave();
+            return;
+        }
+        removedNs = Long.MAX_VALUE;
+        if (writtenEpoch < group.epoch())
+        {
+            write();
+        }
+        if (now - triedNs >= INTERVAL_NS)
+        {
+            triedNs = now;
+            streams.findPeers();
+            streams.closeToStrangers(id -> !applicants.isThere(id, nowNs));
+            announceAddress();
+            promoteNext();
+        }
+    }
+
+    /**
+     * Executes the orders of the node's other threads. Call this after the replica's iteration: until then a replica
+     * that has slept has a stale time, and a leadership transfer would time out immediately.
+     */
+    public int carryOutOrders()
+    {
+        int count = 0;
+        if (isLeadingFirst)
+        {
+            // An election would first wait for two heartbeats.
+            isLeadingFirst = false;
+            count += view.promisedBallot() == Ballot.NONE && replica.campaign() ? 1 : 0;
+        }
+        // Bounded, because a caller that repeats its order would otherwise starve the other logs.
+        for (int left = control.orders.size(); left > 0; left--, count++)
+        {
+            carryOut(control.orders.remove());
+        }
+        return count;
+    }
+
+    /** A leadership transfer blocks commands until the successor has the log, so a lagging successor is skipped. */
+    private void carryOut(final MemberControl.Order order)
+    {
+        if (replica.role() != Role.LEADER || order.epoch() != group.epoch())
+        {
+            return;
+        }
+        if (order.change() == null)
+        {
+            propose(table(), MemberSet.NOBODY);
+        }
+        else if (order.change().change() != MemberChange.TRANSFER || hasCaughtUp(order.change().memberId()))
+        {
+            change(order.change());
+        }
+    }
+
+    private boolean hasCaughtUp(final int id)
+    {
+        return view.priorityOf(id) != Heartbeat.NOT_READY &&
+            view.decidedThroughOf(id) >= replica.decidedThrough() - windowSlots;
+    }
+
+    /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
+    public long restNs()
+    {
+        final boolean isChanging = group.epoch() != streams.followedEpoch() || writtenEpoch < group.epoch() ||
+            isToldGone() || replica.role() == Role.LEADER && hasNextVoters();
+        if (isChanging)
+        {
+            return patienceNs;
+        }
+        return view.isLeaderAlive() ? Replica.UNTIL_WOKEN : INTERVAL_NS;
+    }
+
+    private boolean hasNextVoters()
+    {
+        return group.membership().learners() != MemberSet.EMPTY && table().nextVoters() != MemberSet.EMPTY;
+    }
+
+    /**
+     * Writes the membership for the next startup, once the journal durably records it as decided. A removed member
+     * keeps the last membership that it belonged to, because its promise may still be needed.
+     */
+    private void write()
+    {
+        if (view.markedThrough() < group.fromSlot() || view.durablePosition() < view.markPosition() ||
+            nowNs < writableNs)
+        {
+            return;
+        }
+        final IOException refused =
+            file.tryWrite(new KnownMembers(group.description(), group.fromSlot(), formation));
+        if (refused == null)
+        {
+            writtenEpoch = group.epoch();
+            control.givenPriority = group.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
+            control.durable = group.membership();
+            return;
+        }
+        writableNs = nowNs + REWRITE_NS;
+        reports.accept(new IOException("the file 'membership' cannot be written now, and will be retried: " +
+            refused, refused));
+    }
+
+    /** Without a leader, sends this member's address to the peers, which may be using an old one. */
+    private void announceAddress()
+    {
+        final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
+        for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
+        {
+            // Named logs use the node's addresses. They apply only to silent peers, which may have removed them.
+            if (!isNamed || !view.isHeard(id))
+            {
+                sender.sendApplication(id, ownAddress, false);
+            }
+        }
+    }
+
+    /** The current leader promotes a learner that replaces a voter as soon as possible. */
+    private void promoteNext()
+    {
+        final MemberTable table = table();
+        final long next = replica.role() == Role.LEADER ? table.nextVoters() : MemberSet.EMPTY;
+        for (int id = MemberSet.first(next); id != MemberSet.NOBODY; id = MemberSet.next(next, id))
+        {
+            if (change(new MemberOrder(MemberChange.PROMOTE, id)) >= 0)
+            {
+                return;
+            }
+        }
+    }
+
+    private void leave()
+    {
+        removedNs = Math.min(removedNs, nowNs);
+        boolean isAlone = true;
+        for (int id = MemberSet.first(group.voters()); id != MemberSet.NOBODY; id = MemberSet.next(group.voters(), id))
+        {
+            isAlone &= !view.isHeard(id);
+        }
+        if (isAlone && nowNs - removedNs >= (isToldGone() ? TOLD_NS : LONELY_NS) && !view.checkDismissed())
+        {
+            throw new ConfigException(isToldGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
+                " was removed from the cluster, or replaced, and no longer hears any member. If the cluster is " +
+                "working, this data directory is obsolete. If not, restart this member: the others may need its vote " +
+                "to complete the change.");
+        }
+        if (view.checkDismissed())
+        {
+            throw new ConfigException(Prospect.REMOVED, "members: member " + memberId + " was removed from the " +
+                "cluster, or replaced. Its data directory is obsolete. To rejoin as a new member, start with an " +
+                "empty directory and --join.");
+        }
+    }
+
+    @Override
+    public void onHello(
+        final int from, final long incarnationDigest, final boolean wantsAnswer, final long origin, final long[] known)
+    {
+        if (wantsAnswer && group.fromSlot() == Slot.NONE)
+        {
+            hellos.sendHello(from, false, Group.digestsIn(group.description()));
+        }
+        else if (wantsAnswer)
+        {
+            // The membership has changed, so the peer must not start with the initial one.
+            sender.sendAdmission(from, group.fromSlot(), formation, group.description());
+        }
+    }
+
+    @Override
+    public void onApplication(
+        final int from, final long incarnationDigest, final String address, final boolean autoReplace)
+    {
+        if (from == memberId)
+        {
+            return;
+        }
+        applicants.hear(from, incarnationDigest, address, nowNs);
+        if (!group.membership().isMember(from))
+        {
+            tellStranger(from);
+            return;
+        }
+        if (group.digest(from) == incarnationDigest)
+        {
+            sender.sendAdmission(from, group.fromSlot(), formation, group.description());
+            if (!streams.isReached(from) && applicants.waitedNs(from, nowNs) >= MOVED_NS)
+            {
+                follow(from);
+            }
+        }
+        else if (view.isHeard(from))
+        {
+            applicants.restartWait(from, nowNs);
+        }
+        else if (group.digest(from) == MembersFile.NOT_MET)
+        {
+            change(new MemberOrder(MemberChange.ADMIT, from));
+        }
+        else if (autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS &&
+            (oldSpeakers.getAsLong() & MemberSet.without(group.membership().members(), from)) == 0)
+        {
+            change(new MemberOrder(MemberChange.ADMIT, from));
+        }
+    }
+
+    /** Sends the membership to a non-member. A member removed while it was down would otherwise wait forever. */
+    private void tellStranger(final int id)
+    {
+        if (applicants.isThere(id, nowNs) && applicants.waitedNs(id, nowNs) >= MOVED_NS)
+        {
+            streams.openToStranger(id, applicants.address(id));
+            sender.sendAdmission(id, group.fromSlot(), formation, group.description());
+        }
+    }
+
+    /** Proposes the new address of a member that applies from an address other than the one in the log. */
+    private void follow(final int id)
+    {
+        final MemberTable table = table();
+        if (applicants.isThere(id, nowNs) && !applicants.address(id).equalsIgnoreCase(table.address(id)))
+        {
+            table.set(id, applicants.digest(id), applicants.address(id));
+            propose(table, id);
+        }
+    }
+
+    @Override
+    public void onAdmission(
+        final int from, final long fromSlot, final long admittedFormation, final DirectBuffer description)
+    {
+        // Only a removal is news. A current member learns the membership from its log.
+        if (admittedFormation == formation && Group.digestsIn(description)[memberId] != group.digest(memberId))
+        {
+            goneEpoch = Math.max(goneEpoch, MembershipDescriptor.epoch(description, 0));
+        }
+    }
+
+    /** Whether a peer has reported that this member was removed. False once its log reaches a later epoch. */
+    private boolean isToldGone()
+    {
+        return goneEpoch > group.epoch();
+    }
+
+    /** Proposes an operator's change. Returns the slot of the change, or a code of {@link Proposal}. */
+    public long change(final MemberOrder order)
+    {
+        final int id = order.memberId();
+        final MemberTable table = table();
+        switch (order.change())
+        {
+            case ADMIT ->
+            {
+                return admit(id, table, table.isVoter(id) || MemberSet.contains(table.nextVoters(), id));
+            }
+            case ADMIT_LEARNER ->
+            {
+                if (!MemberSet.contains(table.nextVoters(), id))
+                {
+                    return admit(id, table, false);
+                }
+                table.learn(id, false);
+            }
+            case TRANSFER ->
+            {
+                return replica.transferLeadership(id);
+            }
+            case PROMOTE ->
+            {
+                if (!table.isLearner(id))
+                {
+                    return Proposal.NO_CHANGE;
+                }
+                table.vote(id);
+            }
+            case DEMOTE ->
+            {
+                if (!table.isVoter(id) && !MemberSet.contains(table.nextVoters(), id))
+                {
+                    return Proposal.NO_CHANGE;
+                }
+                table.learn(id, false);
+            }
+            case REMOVE ->
+            {
+                return remove(id, table);
+            }
+            case PRIORITY ->
+            {
+                if (!MemberSet.contains(table.members(), id) || table.priority(id) == order.priority())
+                {
+                    return Proposal.NO_CHANGE;
+                }
+                table.prioritize(id, order.priority());
+            }
+            default -> throw new AssertionError(order);
+        }
+        return propose(table, MemberSet.NOBODY);
+    }
+
+    private long remove(final int id, final MemberTable table)
+    {
+        if (!MemberSet.contains(table.members(), id))
+        {
+            return Proposal.NO_CHANGE;
+        }
+        table.remove(id);
+        // Clients of all releases retry after MEMBERSHIP_OLD. The last voter skips the condition: its replicas have
+        // nowhere to move, and propose() rejects the removal with the real reason.
+        final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
+        return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
+    }
+
+    private long admit(final int id, final MemberTable table, final boolean isNextVoter)
+    {
+        if (!applicants.isThere(id, nowNs))
+        {
+            // An admitted learner stops applying once it has found the leader.
+            return table.isLearner(id) && view.isHeard(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
+        }
+        if (MemberSet.contains(table.members(), id) && table.digest(id) == applicants.digest(id))
+        {
+            // Already admitted: it applies only to find the leader.
+            return table.isLearner(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
+        }
+        table.learn(id, isNextVoter);
+        table.set(id, applicants.digest(id), applicants.address(id));
+        return propose(table, id);
+    }
+
+    /** Whether this member is a learner that becomes a voter once it has caught up. */
+    public boolean isNextVoter()
+    {
+        return MemberSet.contains(table().nextVoters(), memberId);
+    }
+
+    private MemberTable table()
+    {
+        return MemberTable.of(group.description());
+    }
+
+    /** Proposes a membership. {@code atNewAddress} is the member whose address is new, or {@link MemberSet#NOBODY}. */
+    private long propose(final MemberTable table, final int atNewAddress)
+    {
+        if (table.voters() == MemberSet.EMPTY)
+        {
+            return Proposal.LEADER_LEAVES;
+        }
+        if (hasOlderMember.getAsBoolean())
+        {
+            return Proposal.OLDER_MEMBER;
+        }
+        if (atNewAddress != MemberSet.NOBODY && table.isTaken(atNewAddress))
+        {
+            return Proposal.ADDRESS_TAKEN;
+        }
+        return replica.changeMembership(
+            table.describe(group.epoch() + 1, Quorum.majority(MemberSet.size(table.voters()))));
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.metrics;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.transport.client.Alarm;
+import io.synod.transport.client.AlarmKind;
+
+/** The member's active alarms. They are kept in memory, so that they can be read while the disk is stalled. */
+public final class Alarms
+{
+    private record Raised(String cause, long sinceNs)
+    {
+    }
+
+    private final Map<AlarmKind, Raised> raised = new EnumMap<>(AlarmKind.class);
+
+    /** Raises an alarm, or updates the cause of an active one. */
+    public synchronized void raise(final AlarmKind kind, final String cause)
+    {
+        final Raised before = raised.get(kind);
+        raised.put(kind, new Raised(Alarm.causeOf(cause), before == null ? System.nanoTime() : before.sinceNs()));
+    }
+
+    public synchronized void clear(final AlarmKind kind)
+    {
+        raised.remove(kind);
+    }
+
+    public synchronized boolean isRaised(final AlarmKind kind)
+    {
+        return raised.containsKey(kind);
+    }
+
+    /** The most severe alarm other than logged errors; null if there is none. */
+    public Alarm worst()
+    {
+        return now().stream().filter(alarm -> alarm.kind() != AlarmKind.ERRORS).findFirst().orElse(null);
+    }
+
+    public synchronized List<Alarm> now()
+    {
+        if (raised.isEmpty())
+        {
+            // Avoids allocation: an idle node calls this fifty times a second for each log.
+            return List.of();
+        }
+        final long nowNs = System.nanoTime();
+        return raised.entrySet().stream().map(entry -> new Alarm(entry.getKey(),
+            TimeUnit.NANOSECONDS.toMillis(nowNs - entry.getValue().sinceNs()), entry.getValue().cause())).toList();
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.metrics;
+
+import java.util.List;
+
+import io.synod.journal.MappedJournal;
+import io.synod.protocol.Entry;
+import io.synod.replica.Replica;
+import io.synod.retention.LogKeeper;
+import io.synod.snapshot.SnapshotInfo;
+import io.synod.snapshot.SnapshotStore;
+
+/** Publishes metrics on the retained range of the log and the newest snapshot. Runs on the replica thread. */
+public final class LogReport
+{
+    private final Replica replica;
+    private final MappedJournal journal;
+    private final LogKeeper keeper;
+    private final SnapshotStore store;
+    private final MemberMetrics metrics;
+    private final Entry entry = new Entry();
+    private long publishedFirstSlot;
+    private List<SnapshotInfo> publishedSnapshots = List.of();
+
+    public LogReport(
+        final Replica replica,
+        final MappedJournal journal,
+        final LogKeeper keeper,
+        final SnapshotStore store,
+        final MemberMetrics metrics)
+    {
+        this.replica = replica;
+        this.journal = journal;
+        this.keeper = keeper;
+        this.store = store;
+        this.metrics = metrics;
+    }
+
+    /** Readers of the log must see its new start before they see its new end. */
+    public void publish()
+    {
+        final long firstSlot = journal.firstSlotKept();
+        if (firstSlot != publishedFirstSlot)
+        {
+            publishedFirstSlot = firstSlot;
+            metrics.set(Metric.FIRST_SEQUENCE, journal.read(firstSlot, entry) && firstSlot <= replica.decidedThrough() ?
+                entry.firstSequence() : replica.decidedSequence() + 1);
+        }
+        // Another thread deletes the files, some time after their slots are truncated.
+        metrics.set(Metric.FIRST_POSITION, journal.firstPosition());
+        final List<SnapshotInfo> snapshots = store.list();
+        if (snapshots != publishedSnapshots)
+        {
+            publishedSnapshots = snapshots;
+            publish(snapshots.isEmpty() ? null : snapshots.get(0));
+        }
+        metrics.set(Metric.LOG_HOLD, keeper.hold().ordinal());
+        metrics.set(Metric.MISSED_SNAPSHOTS, keeper.missedSnapshots());
+        metrics.set(Metric.SNAPSHOT_OUTCOME, keeper.snapshotOutcome().ordinal());
+    }
+
+    private void publish(final SnapshotInfo newest)
+    {
+        metrics.set(Metric.SNAPSHOT_SLOT, newest == null ? 0 : newest.head().slot());
+        metrics.set(Metric.SNAPSHOT_SEQUENCE, newest == null ? 0 : newest.head().nextSequence() - 1);
+        metrics.set(Metric.SNAPSHOT_TIME, newest == null ? 0 : newest.writtenMs());
+    }
+}

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.metrics;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.IntPredicate;
+
+import io.synod.protocol.MembershipDescriptor;
+import io.synod.quorum.Membership;
+import io.synod.transport.client.MemberOrder;
+
+/** Lets other threads of the node read and change a replica's membership. No method blocks. */
+public final class MemberControl
+{
+    /** A change that is valid only in one epoch. A null change keeps the members, and only starts a new epoch. */
+    public record Order(int epoch, MemberOrder change)
+    {
+    }
+
+    public final Queue<Order> orders = new ConcurrentLinkedQueue<>();
+    public volatile Membership durable;
+    public volatile IntPredicate removable = memberId -> true;
+    public volatile boolean leadsFirst;
+    public volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
+
+    /** Returns the membership that the replica would restart with; null until it participates. */
+    public Membership membership()
+    {
+        return durable;
+    }
+
+    /**
+     * Returns the priority that an operator set for this member in the durable membership, or else {@code ownPriority}.
+     */
+    public int priority(final int ownPriority)
+    {
+        final int given = givenPriority;
+        return given == MembershipDescriptor.OWN_PRIORITY ? ownPriority : given;
+    }
+
+    /**
+     * Asks the replica to propose a change in its next iteration, if it leads and its membership has this epoch.
+     * Leadership is transferred only to a voter that has caught up. Repeating an order that is still queued has no
+     * effect.
+     */
+    public void change(final int epoch, final MemberOrder order)
+    {
+        final Order next = new Order(epoch, order);
+        if (!orders.contains(next))
+        {
+            orders.add(next);
+        }
+    }
+
+    /** Makes a founder campaign as soon as its log is formed, unless another has done so. */
+    public void leadFirst()
+    {
+        leadsFirst = true;
+    }
+
+    /**
+     * Sets a condition for the removal of a member. The replica thread tests it for each request, and makes the client
+     * retry while it is false.
+     */
+    public void removeOnlyIf(final IntPredicate condition)
+    {
+        removable = condition;
+    }
+}

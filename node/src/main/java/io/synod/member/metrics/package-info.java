@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What a member shares with the other threads of its node: metrics, alarms and the current membership.
+ * <p>
+ * May import: retention, and the modules below this one.
+ */
+@Internal
+package io.synod.member.metrics;
+
+import io.synod.annotation.Internal;

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+import org.agrona.CloseHelper;
+
+import io.synod.feed.EntryReader;
+import io.synod.journal.Durability;
+import io.synod.journal.MappedJournal;
+import io.synod.member.config.MemberConfig;
+import io.synod.protocol.Entry;
+import io.synod.replica.Replica;
+import io.synod.retention.BackupSender;
+import io.synod.retention.HostedSnapshots;
+import io.synod.retention.LogKeeper;
+import io.synod.retention.RetentionConfig;
+import io.synod.retention.SnapshotCourier;
+import io.synod.retention.SnapshotMailbox;
+import io.synod.retention.SnapshotSections;
+import io.synod.retention.SnapshotTurns;
+import io.synod.role.Limits;
+import io.synod.session.LogState;
+import io.synod.snapshot.DiskSnapshotStorage;
+import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.FrameSink;
+import io.synod.transport.PeerIdentity;
+import io.synod.transport.SnapshotEncoder;
+
+/** A member's snapshot files, and the state that its threads share to take, send and fetch snapshots. */
+public final class MemberSnapshots implements AutoCloseable
+{
+    /** The reserve is at most the disk size divided by this. */
+    private static final int RESERVE_PART = 32;
+
+    private static final int SESSION_LENGTH = 32;
+
+    private final MemberConfig config;
+    /** Takes errors that do not stop the member. */
+    public final Consumer<Throwable> reports;
+    public final SnapshotStore store;
+    private final SnapshotMailbox mailbox = new SnapshotMailbox();
+    public final SnapshotThreads.Lane writer;
+    private final SnapshotTurns turns;
+    /** The last sequence that the application has released. */
+    public final AtomicLong released = new AtomicLong();
+
+    /** Opens the files. The member's journal must be locked already. */
+    public MemberSnapshots(final MemberConfig config, final SnapshotThreads writers, final Consumer<Throwable> reports)
+    {
+        this.config = config;
+        this.reports = reports;
+        store = SnapshotStore.open(
+            new DiskSnapshotStorage(config.directory()), config.journal().durability() == Durability.FLUSHED);
+        writer = writers.newLane(reports);
+        turns = writers.turns;
+        // DiskReport sets the reserve of a named log, once the log is long enough to be truncated.
+        store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
+    }
+
+    /** The log state in the newest snapshot. */
+    public LogState newestLog()
+    {
+        return SnapshotSections.newestLog(store);
+    }
+
+    /** Creates the courier, for the thread that may block on the disk. */
+    public SnapshotCourier newCourier(final boolean isMachineHosted)
+    {
+        return new SnapshotCourier(store, mailbox, isMachineHosted, reports);
+    }
+
+    /** Creates the backup sender, for the thread that may block on the disk. */
+    public BackupSender newBackupSender(final EntryReader log, final boolean isMachineHosted)
+    {
+        return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), isMachineHosted,
+            config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
+    }
+
+    /** Adjusts a retention to this member and its disk size. May block on the disk. */
+    public RetentionConfig fitted(
+        final RetentionConfig retention, final MappedJournal journal, final boolean isMachineHosted)
+    {
+        return retention.fittedTo(isMachineHosted, journal.segmentLength(), diskBytes());
+    }
+
+    /**
+     * The maximum size of a snapshot without a state machine. A state machine's snapshot needs no reserve: it can
+     * replace the previous one, which is useless once the log is truncated up to the newest.
+     */
+    private long longestSessions()
+    {
+        final Limits limits = config.replica().limits();
+        return limits.maxSessions() * (SESSION_LENGTH + (long)limits.rememberedRequests() * Long.BYTES);
+    }
+
+    /** Size of the disk; {@link RetentionConfig#ALL} if that is not known. */
+    public long diskBytes()
+    {
+        try
+        {
+            final long length = config.isNamed() ? config.directory().toFile().getTotalSpace() :
+                Files.getFileStore(config.directory()).getTotalSpace();
+            return length > 0 ? length : RetentionConfig.ALL;
+        }
+        catch (final IOException unknown)
+        {
+            return RetentionConfig.ALL;
+        }
+    }
+
+    /** Creates the log keeper, for the replica thread. */
+    public LogKeeper newKeeper(
+        final RetentionConfig retention,
+        final Replica replica,
+        final MappedJournal journal,
+        final HostedSnapshots machine,
+        final PeerIdentity identity,
+        final FrameSink peers)
+    {
+        final LogKeeper keeper = new LogKeeper(
+            retention,
+            new LogKeeper.Parts(replica, new KeptJournal(journal, new Entry()), machine, store, mailbox,
+                new SnapshotEncoder(identity, peers), writer, reports),
+            config.replica().timing().leaderTimeoutNs());
+        keeper.share(turns);
+        return keeper;
+    }
+
+    /** The threads of the member must have stopped. */
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(writer, store);
+    }
+}

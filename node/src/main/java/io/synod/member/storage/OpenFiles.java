@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.storage;
+
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import io.synod.desk.DeskConfig;
+import io.synod.journal.SharedDescriptors;
+import io.synod.journal.SystemErrors;
+
+/**
+ * Tracks this process's file descriptors. Each client uses one, for the socket that sends its responses. Some must be
+ * left for the journal, which cannot store commands without its next file.
+ */
+public final class OpenFiles
+{
+    /** For journal and snapshot files, and for sending rejections to excess clients. */
+    private static final int RESERVE = 48;
+
+    private static final Path LIMITS = Path.of("/proc/self/limits");
+    private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
+
+    private static final int MAX_OF_NAMED_LOGS = 1024;
+    private static final int NAMED_LOGS_PART = 4;
+
+    /** The descriptors that the journals of all named logs in this process keep open. */
+    public static final SharedDescriptors OF_NAMED_LOGS =
+        new SharedDescriptors(Math.min(MAX_OF_NAMED_LOGS, limitOf(LIMITS) / NAMED_LOGS_PART));
+
+    /** The number of open descriptors, and the limit. A system that reports no limit is treated as unlimited. */
+    public record Usage(int count, int limit)
+    {
+        public boolean isCritical()
+        {
+            return limit - count <= RESERVE;
+        }
+
+        @Override
+        public String toString()
+        {
+            return count + " of " + limit + " file descriptors are in use";
+        }
+    }
+
+    private OpenFiles()
+    {
+    }
+
+    public static Usage usage()
+    {
+        return new Usage(count(), limitOf(LIMITS));
+    }
+
+    /** Whether an operation failed because there are no descriptors. */
+    static boolean isCauseOf(final String refusal)
+    {
+        return SystemErrors.isOutOfDescriptors(refusal);
+    }
+
+    /** Lowers {@code maxConnections} to the number of available descriptors, if needed. */
+    public static DeskConfig limit(final DeskConfig desk, final Usage usage)
+    {
+        final int room = Math.max(1, usage.limit() - usage.count() - RESERVE);
+        return room >= desk.maxConnections() ? desk : new DeskConfig(
+            desk.durability(), desk.sessionTimeoutNs(), room, desk.maxCommandLength(), desk.maxInFlight());
+    }
+
+    private static int count()
+    {
+        int count = 0;
+        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(DESCRIPTORS))
+        {
+            for (final Path descriptor : descriptors)
+            {
+                count += descriptor == null ? 0 : 1;
+            }
+        }
+        catch (final IOException | DirectoryIteratorException ex)
+        {
+            // Not Linux, or no descriptor is left to list the directory.
+            return count;
+        }
+        return count;
+    }
+
+    /** Reads a line such as "Max open files            1024                 524288               files". */
+    static int limitOf(final Path limits)
+    {
+        try
+        {
+            return Files.readAllLines(limits).stream()
+                .filter(line -> line.startsWith("Max open files"))
+                .map(line -> line.substring("Max open files".length()).trim().split(" +")[0])
+                .filter(number -> number.matches("[0-9]{1,9}"))
+                .mapToInt(Integer::parseInt).findAny().orElse(Integer.MAX_VALUE);
+        }
+        catch (final IOException ex)
+        {
+            return Integer.MAX_VALUE;
+        }
+    }
+}

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.storage;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.synod.retention.SnapshotTurns;
+import io.synod.retention.SnapshotWork;
+import io.synod.runtime.FlightEvents;
+import io.synod.transport.aeron.Daemon;
+
+/**
+ * Writes or checks the snapshots of several logs, a few at a time. Each job has a new thread, so that an interrupt
+ * reaches no other log, and no thread is left while there is no job. Thread-safe.
+ */
+public final class SnapshotThreads
+{
+    static final int MAX_WORKING = 4;
+
+    /** Includes the threads that are stuck in a state machine, which do not count as working. */
+    static final int MAX_THREADS = 32;
+
+    private static final long PATIENCE_MS = TimeUnit.SECONDS.toMillis(5);
+
+    final SnapshotTurns turns = new SnapshotTurns();
+    private final Daemon threads;
+    private final Deque<Job> waiting = new ArrayDeque<>();
+    private final List<Job> running = new ArrayList<>();
+
+    public SnapshotThreads(final int memberId)
+    {
+        threads = new Daemon("synod-snapshot-" + memberId);
+    }
+
+    /** Returns the executor of one log. {@code reports} takes what its jobs throw. */
+    Lane newLane(final Consumer<Throwable> reports)
+    {
+        return new Lane(reports);
+    }
+
+    /** Detects stuck jobs, and starts waiting jobs in their place. Call this regularly. */
+    public void look(final long nowNs)
+    {
+        // Stack traces and reports are slow, and the replica thread takes the lock to add a job.
+        for (final Job job : runningJobs())
+        {
+            job.watch.look(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);
+        }
+        synchronized (this)
+        {
+            startWaiting(nowNs);
+        }
+    }
+
+    private synchronized List<Job> runningJobs()
+    {
+        return running.isEmpty() ? List.of() : List.copyOf(running);
+    }
+
+    /** Returns whether stuck jobs have taken all threads, so that no other can start. */
+    public synchronized boolean isExhausted()
+    {
+        return running.size() >= MAX_THREADS && running.stream().allMatch(job -> job.watch.isStuck());
+    }
+
+    private void startWaiting(final long nowNs)
+    {
+        while (!waiting.isEmpty() && running.size() < MAX_THREADS &&
+            running.stream().filter(job -> !job.watch.isStuck()).count() < MAX_WORKING)
+        {
+            final Job job = waiting.element();
+            job.thread = threads.newThread(job::run);
+            job.watch = new CallWatch(job.thread, "the state machine's snapshot", job.lane.reports, nowNs);
+            job.thread.start();
+            running.add(waiting.remove());
+        }
+    }
+
+    private final class Job
+    {
+        private final Lane lane;
+        private final Runnable work;
+        /** Null while the job is queued, as is the watch. */
+        private Thread thread;
+        private CallWatch watch;
+
+        Job(final Lane lane, final Runnable work)
+        {
+            this.lane = lane;
+            this.work = work;
+        }
+
+        private void run()
+        {
+            try
+            {
+                FlightEvents.snapshot(work);
+            }
+            catch (final Throwable ex)
+            {
+                lane.reports.accept(new IllegalStateException("a snapshot failed with " + ex, ex));
+            }
+            finally
+            {
+                synchronized (SnapshotThreads.this)
+                {
+                    running.remove(this);
+                    startWaiting(System.nanoTime());
+                }
+            }
+        }
+    }
+
+    /** The jobs of one log. */
+    public final class Lane implements Executor, AutoCloseable
+    {
+        private final Consumer<Throwable> reports;
+
+        private Lane(final Consumer<Throwable> reports)
+        {
+            this.reports = reports;
+        }
+
+        @Override
+        public void execute(final Runnable work)
+        {
+            synchronized (SnapshotThreads.this)
+            {
+                if (work instanceof SnapshotWork snapshot && snapshot.holdsMachine())
+                {
+                    // First in the queue, because its log applies nothing until it has run.
+                    waiting.addFirst(new Job(this, work));
+                }
+                else
+                {
+                    waiting.addLast(new Job(this, work));
+                }
+                startWaiting(System.nanoTime());
+            }
+        }
+
+        /** Null unless a job is stuck. */
+        public String stall()
+        {
+            return runningJobs().stream().filter(job -> job.lane == this && job.watch.isStuck()).findFirst()
+                .map(job -> job.watch.stall()).orElse(null);
+        }
+
+        /** Discards the jobs that wait, and interrupts those that run. */
+        @Override
+        public void close()
+        {
+            final List<Job> jobs = new ArrayList<>();
+            synchronized (SnapshotThreads.this)
+            {
+                waiting.stream().filter(job -> job.lane == this).forEach(jobs::add);
+                waiting.removeIf(job -> job.lane == this);
+                running.stream().filter(job -> job.lane == this).forEach(jobs::add);
+            }
+            jobs.forEach(this::end);
+        }
+
+        private void end(final Job job)
+        {
+            if (job.thread != null)
+            {
+                job.thread.interrupt();
+                awaitEnd(job);
+            }
+            else if (job.work instanceof SnapshotWork snapshot)
+            {
+                snapshot.discard();
+            }
+        }
+
+        private void awaitEnd(final Job job)
+        {
+            try
+            {
+                job.thread.join(job.watch.isStuck() ? 1 : PATIENCE_MS);
+            }
+            catch (final InterruptedException ex)
+            {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

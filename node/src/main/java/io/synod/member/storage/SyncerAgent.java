@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.storage;
+
+import java.util.Objects;
+
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.NanoClock;
+
+import io.synod.journal.Syncer;
+import io.synod.member.metrics.Alarms;
+import io.synod.transport.client.AlarmKind;
+
+/** The agent that syncs the journal to disk and preallocates its files. */
+public final class SyncerAgent implements Agent
+{
+    private final Syncer syncer;
+    private final NanoClock clock;
+    private final int memberId;
+    private final Alarms alarms;
+    private final Runnable onForced;
+    /** The last alarm raised; null while the journal has space. */
+    private AlarmKind told;
+    /** The cause in that alarm. It changes with the free space. */
+    private String reportedRefusal;
+
+    public SyncerAgent(
+        final Syncer syncer,
+        final NanoClock clock,
+        final int memberId,
+        final Alarms alarms,
+        final Runnable onForced)
+    {
+        this.alarms = alarms;
+        this.onForced = onForced;
+        this.syncer = syncer;
+        this.clock = clock;
+        this.memberId = memberId;
+    }
+
+    @Override
+    public int doWork()
+    {
+        final int workCount = syncer.doWork(clock.nanoTime());
+        if (workCount > 0)
+        {
+            onForced.run();
+        }
+        if (syncer.isOutOfRoom() ? told == null || !Objects.equals(syncer.refusal(), reportedRefusal) : told != null)
+        {
+            tellRoom();
+        }
+        return workCount;
+    }
+
+    /** Updates the alarm. The reason why the next file cannot be created may change over time. */
+    private void tellRoom()
+    {
+        final String refusal = syncer.refusal();
+        final AlarmKind missing = !syncer.isOutOfRoom() ? null :
+            OpenFiles.isCauseOf(refusal) ? AlarmKind.FEW_DESCRIPTORS : AlarmKind.DISK_FULL;
+        if (told == AlarmKind.DISK_FULL && missing != told)
+        {
+            alarms.clear(AlarmKind.DISK_FULL);
+        }
+        told = missing;
+        reportedRefusal = refusal;
+        if (missing != null)
+        {
+            alarms.raise(missing, "the next journal segment cannot be created: " + refusal);
+        }
+    }
+
+    @Override
+    public String roleName()
+    {
+        return "synod-syncer-" + memberId;
+    }
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * A member's use of its files: syncs and reads the journal, and writes snapshots.
+ * <p>
+ * May import: member.config, member.metrics, retention, feed, runtime, desk, and the modules below this one.
+ */
+@Internal
+package io.synod.member.storage;
+
+import io.synod.annotation.Internal;

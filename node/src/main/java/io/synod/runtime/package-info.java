@@ -1,0 +1,11 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * What clients and members both need from the JVM: checks of its flags and libraries, agents that stop at their first
+ * fault, and events for JDK Flight Recorder.
+ * <p>
+ * May import: the modules below this one.
+ */
+@Internal
+package io.synod.runtime;
+
+import io.synod.annotation.Internal;

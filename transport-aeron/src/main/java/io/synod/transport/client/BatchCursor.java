@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport.client;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.CommandHandler;
+import io.synod.annotation.Internal;
+import io.synod.protocol.BatchDescriptor;
+
+/** Iterates over the commands of a batch, without copying. */
+@Internal
+public final class BatchCursor
+{
+    private final UnsafeBuffer command = new UnsafeBuffer(0, 0);
+    private DirectBuffer buffer;
+    private int next;
+    private int limit;
+    private long nextSequence;
+    private int at;
+
+    /** Starts before the first command of a batch, which must be well formed. */
+    public BatchCursor wrap(final DirectBuffer batch, final int offset, final int length, final long firstSequence)
+    {
+        buffer = batch;
+        next = offset;
+        limit = offset + length;
+        nextSequence = firstSequence;
+        return this;
+    }
+
+    /** Moves to the next command. */
+    public boolean next()
+    {
+        if (next >= limit)
+        {
+            return false;
+        }
+        at = next;
+        next += BatchDescriptor.alignedLength(BatchDescriptor.length(buffer, at));
+        nextSequence++;
+        return true;
+    }
+
+    /** Skips the commands before a sequence, so that {@link #next} moves to the command that has it. */
+    public BatchCursor skipTo(final long sequence)
+    {
+        while (nextSequence < sequence && next())
+        {
+            // Skips one command.
+        }
+        return this;
+    }
+
+    /**
+     * Passes the command to a handler. The buffer ends with the command, and is emptied after the call, so that a
+     * handler that reads beyond it fails immediately.
+     */
+    public void handTo(final CommandHandler handler, final long timeNs)
+    {
+        command.wrap(buffer, 0, offset() + length());
+        handler.onCommand(sequence(), timeNs, sessionId(), command, offset(), length());
+        command.wrap(command, 0, 0);
+    }
+
+    public long sequence()
+    {
+        return nextSequence - 1;
+    }
+
+    public long sessionId()
+    {
+        return BatchDescriptor.sessionId(buffer, at);
+    }
+
+    public long requestId()
+    {
+        return BatchDescriptor.requestId(buffer, at);
+    }
+
+    public DirectBuffer buffer()
+    {
+        return buffer;
+    }
+
+    public int offset()
+    {
+        return at + BatchDescriptor.HEADER_LENGTH;
+    }
+
+    public int length()
+    {
+        return BatchDescriptor.length(buffer, at);
+    }
+}
