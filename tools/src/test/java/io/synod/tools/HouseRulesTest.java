@@ -168,6 +168,27 @@ class HouseRulesTest
     }
 
     @Test
+    void catchesClientCodeThatUsesServerCode()
+    {
+        final List<Finding> findings = LayerRules.check(List.of(
+            inModule("node", "member", ""), inModule("node", "handle", ""), inModule("log-store", "journal", ""),
+            inModule("node", "client.logs", "import io.synod.member.Member; import io.synod.handle.Handle;"),
+            inModule("node", "catalog", "import io.synod.journal.Journal;"),
+            inModule("node", "logs", "import io.synod.member.Member; import io.synod.catalog.Catalog;")));
+        assertEquals(List.of("client code uses io.synod.member", "client code uses io.synod.journal"),
+            findings.stream().map(Finding::rule).toList());
+    }
+
+    @Test
+    void catchesPartitionsThatUseANodesInternals()
+    {
+        final List<Finding> findings = LayerRules.check(List.of(
+            inModule("node", "node", ""), inModule("node", "handle", ""),
+            inModule("partitions", "topics", "import io.synod.node.AtExit; import io.synod.handle.Handle;")));
+        assertEquals(List.of("partitions uses io.synod.handle"), findings.stream().map(Finding::rule).toList());
+    }
+
+    @Test
     void namesTheLineAndWhatToDoInstead()
     {
         final SourceFile file = SourceFile.of(CORE, HEADER + "\n/* two\n lines */ int i = Math.random();\n");
@@ -192,7 +213,12 @@ class HouseRulesTest
 
     private static SourceFile inPackage(final String room, final String line)
     {
-        final String path = "paxos-core/src/main/java/io/synod/" + room + "/Some.java";
+        return inModule("paxos-core", room, line);
+    }
+
+    private static SourceFile inModule(final String module, final String room, final String line)
+    {
+        final String path = module + "/src/main/java/io/synod/" + room + "/Some.java";
         return SourceFile.of(path, HEADER + "package io.synod." + room + ";\n\n" + line + "\n");
     }
 

@@ -29,7 +29,7 @@ final class PackageRules
     /** Imports nothing, and every package may import it. */
     private static final String ANNOTATIONS = "io.synod.annotation";
 
-    private static final Pattern REFERENCE = Pattern.compile("\\b(io\\.synod(?:\\.[a-z]\\w*)*)\\.[A-Z*]");
+    static final Pattern REFERENCE = Pattern.compile("\\b(io\\.synod(?:\\.[a-z]\\w*)*)\\.[A-Z*]");
 
     private PackageRules()
     {
@@ -57,6 +57,7 @@ final class PackageRules
         findings.addAll(circlesOf(arrows));
         findings.addAll(withoutPackageInfo(mainFiles));
         findings.addAll(splitPackages(mainFiles));
+        findings.addAll(LayerRules.check(mainFiles));
         return findings;
     }
 
