@@ -2,6 +2,7 @@
 package io.synod.kafka.records;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.Subscription;
-import io.synod.client.aeron.RemoteSubscription;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
@@ -151,7 +151,7 @@ public final class FetchApi implements AutoCloseable
         }
         else
         {
-            RemoteSubscription.awaitAny(awaited, waitNs);
+            Subscription.awaitAny(awaited, Duration.ofNanos(waitNs));
         }
     }
 
