@@ -51,7 +51,8 @@ final class BackupMutantTest
         Mutant.of("An appender writes to the copy of its target", RESTORE, "tools/restore/LogCopy.java",
             "TargetCopies.detached(log.options())", "log.options()").shownBy(MutantTargets.TARGET),
         Mutant.of("A restored topic keeps the consumers of the original", RESTORE, "tools/restore/TopicImport.java",
-            "Op.delete(KeyRange.prefix(GroupKeys.LIVE)), ", "").shownBy(MutantTargets.GROUPS),
+            "tool.await(store.commit(Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)))));", "")
+            .shownBy(MutantTargets.GROUPS),
         Mutant.of("Offsets keep pointing into the original topic", RESTORE, "tools/restore/TopicImport.java",
             "from < puts.size(); from +=", "from < 0; from +=").shownBy(MutantTargets.GROUPS));
 
