@@ -2,9 +2,13 @@
 package io.synod.processes;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InvalidClassException;
+import java.io.NotSerializableException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Properties;
 
 import io.synod.node.NodeSetup;
@@ -14,31 +18,45 @@ import io.synod.transport.aeron.MemberAddresses;
 /** The main class of a member's process. It ends when the process that has started it closes its input, or dies. */
 final class MemberMain
 {
+    /** The name of the file with the options and the {@link MachineFactory}, which all members share. */
+    static final String PLAN = "members.ser";
     private static final int FAULT_EXIT_CODE = 127;
 
     private MemberMain()
     {
     }
 
+    static void writePlan(final Path file, final Properties options, final MachineFactory factory) throws IOException
+    {
+        try (ObjectOutputStream out = new ObjectOutputStream(Files.newOutputStream(file)))
+        {
+            out.writeObject(options);
+            out.writeObject(factory);
+        }
+        catch (final NotSerializableException | InvalidClassException ex)
+        {
+            throw new IllegalArgumentException("the lambda that creates the state machine captures an object that " +
+                "cannot be sent to other processes: " + ex.getMessage() +
+                " is not serializable. This is often the test itself: use only static methods and variables", ex);
+        }
+    }
+
     /**
-     * Runs a member. Arguments: the file with the options of the node, the file with the {@link MachineFactory}, the
-     * file with the {@link CutLinks}, and a directory for the media driver.
-     *
-     * @throws ClassNotFoundException if the factory was made with other classes.
+     * Runs a member. The arguments are its id, the member list, its data directory, its media driver's directory, the
+     * file of the {@link CutLinks}, and the {@link #PLAN} file.
      */
     public static void main(final String[] args) throws IOException, ClassNotFoundException
     {
-        final Properties options = new Properties();
-        try (Reader reader = Files.newBufferedReader(Path.of(args[0])))
+        LossySockets.install(new CutLinks(Path.of(args[4])), Integer.parseInt(args[0]), MemberAddresses.parse(args[1]));
+        final Properties options;
+        final MachineFactory factory;
+        try (ObjectInputStream in = new ObjectInputStream(Files.newInputStream(Path.of(args[5]))))
         {
-            options.load(reader);
+            options = (Properties)in.readObject();
+            factory = (MachineFactory)in.readObject();
         }
-        options.setProperty("transport.driverDirectory", args[3]);
-        LossySockets.install(
-            new CutLinks(Path.of(args[2])),
-            Integer.parseInt(options.getProperty("memberId")),
-            MemberAddresses.parse(options.getProperty("members")));
-        final MachineFactory factory = FactoryFile.read(Path.of(args[1]));
+        options.putAll(Map.of(
+            "memberId", args[0], "members", args[1], "dataDirectory", args[2], "transport.driverDirectory", args[3]));
         try (SynodNode node = SynodNode.launch(NodeSetup.load(options), factory.newMachine()))
         {
             node.onFault(() ->

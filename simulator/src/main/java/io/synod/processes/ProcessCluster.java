@@ -3,6 +3,7 @@ package io.synod.processes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,9 +15,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.agrona.IoUtil;
+
+import io.synod.node.NodeReport;
 import io.synod.node.SynodClient;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
+import io.synod.testkit.ClusterLauncher;
+import io.synod.testkit.JavaProcess;
 
 /**
  * A test cluster of real processes on this machine. Each member is a JVM that runs your state machine from the test's
@@ -41,30 +48,43 @@ public final class ProcessCluster implements AutoCloseable
 {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(120);
 
-    private final List<MemberProcess> members = new ArrayList<>();
     private final List<SynodClient> clients = new ArrayList<>();
-    private final ClusterFiles files;
     private final String addresses;
-    private final CutLinks links;
-    private final Thread atExit = new Thread(this::end, "synod-processes-end");
+    private final ClusterLauncher<JavaProcess> launcher;
+    private final List<JavaProcess> members;
+    private final Path linksFile;
+    private final List<String> jvmOptions;
+    private CutLinks links;
 
-    private ProcessCluster(final ClusterFiles files, final String addresses) throws IOException
+    private ProcessCluster(final Builder plan)
     {
-        this.files = files;
-        this.addresses = addresses;
-        Runtime.getRuntime().addShutdownHook(atExit);
-        links = new CutLinks(files.links());
+        addresses = FreePorts.members(plan.size);
+        jvmOptions = List.copyOf(plan.jvmOptions);
+        launcher = new ClusterLauncher<>(
+            plan.size, plan.directory, (id, log) -> new JavaProcess("member " + id, log), this::command);
+        members = launcher.members();
+        // In memory, because each member reads it for each datagram.
+        linksFile = launcher.newMemoryPath();
+    }
+
+    private ProcessBuilder command(final int memberId)
+    {
+        return JavaProcess.small(jvmOptions, MemberMain.class, Integer.toString(memberId), addresses,
+            launcher.dataOf(memberId).toString(), launcher.newMemoryPath().toString(), linksFile.toString(),
+            launcher.directory().resolve(MemberMain.PLAN).toString());
     }
 
     private void startAll(final Builder plan) throws IOException
     {
-        FactoryFile.write(files.factory(), plan.factory);
+        links = new CutLinks(linksFile);
+        MemberMain.writePlan(launcher.directory().resolve(MemberMain.PLAN), plan.options, plan.factory);
         for (int memberId = 0; memberId < plan.size; memberId++)
         {
-            members.add(new MemberProcess(
-                memberId, files, files.writeOptions(memberId, addresses, plan.options), plan.jvmOptions));
+            // An earlier cluster may have used the same directory.
+            IoUtil.delete(launcher.dataOf(memberId).toFile(), true);
+            Files.deleteIfExists(launcher.logOf(memberId));
         }
-        members.forEach(MemberProcess::start);
+        launcher.startAll();
         awaitMembers();
     }
 
@@ -104,33 +124,31 @@ public final class ProcessCluster implements AutoCloseable
      */
     public void start(final int memberId)
     {
-        member(memberId).start();
+        launcher.start(memberId);
     }
 
     /** Kills a member with SIGKILL, and waits until it is dead. */
     public void kill(final int memberId)
     {
-        member(memberId).kill();
-        member(memberId).awaitEnd();
+        launcher.kill(memberId);
     }
 
     /** Shuts a member down cleanly, and waits until it has exited. A leader transfers leadership first. */
     public void stop(final int memberId)
     {
-        member(memberId).stop();
-        member(memberId).awaitEnd();
+        launcher.stop(memberId);
     }
 
     /** Suspends a member's process until {@link #resume}. Works on Linux and macOS. */
     public void pause(final int memberId)
     {
-        member(memberId).pause();
+        launcher.member(memberId).pause();
     }
 
     /** Resumes a member after {@link #pause}. */
     public void resume(final int memberId)
     {
-        member(memberId).resume();
+        launcher.member(memberId).resume();
     }
 
     /** Drops all traffic between two members until {@link #heal}, even across restarts. Clients still reach both. */
@@ -202,7 +220,7 @@ public final class ProcessCluster implements AutoCloseable
         await("every running member knows a leader, unless it is cut off from it", () ->
         {
             final int[] unaware = IntStream.range(0, members.size())
-                .filter(id -> members.get(id).isRunning() && members.get(id).leaderBallot() == Ballot.NONE).toArray();
+                .filter(id -> members.get(id).isRunning() && counter(id, "leaderBallot") == Ballot.NONE).toArray();
             final int leader = unaware.length == 0 ? MemberSet.NOBODY : leader();
             return unaware.length == 0 ||
                 leader != MemberSet.NOBODY && IntStream.of(unaware).allMatch(id -> links.isCut(id, leader));
@@ -212,22 +230,25 @@ public final class ProcessCluster implements AutoCloseable
     /** A leader that has lost the majority does not know that at once, so it does not count. */
     private int leader()
     {
-        long greatest = Ballot.NONE;
-        int leader = MemberSet.NOBODY;
-        for (int memberId = 0; memberId < members.size(); memberId++)
-        {
-            final long ballot = members.get(memberId).leaderBallot();
-            if (ballot > greatest && members.get(memberId).isLeading() &&
-                links.reachesMajority(memberId, members.size()))
-            {
-                greatest = ballot;
-                leader = memberId;
-            }
-        }
-        return leader;
+        return launcher.leader(id -> counter(id, "role") == Role.LEADER.ordinal() && links.reachesMajority(id, size()) ?
+            counter(id, "leaderBallot") : Ballot.NONE);
     }
 
-    /** Fails at once if a member has ended by itself. */
+    /** Reads a counter of a member's current process. Returns 0 if the file was left by an earlier one. */
+    private long counter(final int memberId, final String name)
+    {
+        try
+        {
+            final NodeReport report = NodeReport.read(launcher.dataOf(memberId));
+            return report.pid() == members.get(memberId).process().pid() ? report.counter(name) : 0;
+        }
+        catch (final IOException ex)
+        {
+            return 0;
+        }
+    }
+
+    /** Fails at once if a member has exited unexpectedly. */
     private void await(final String what, final BooleanSupplier condition)
     {
         final long startNs = System.nanoTime();
@@ -239,7 +260,7 @@ public final class ProcessCluster implements AutoCloseable
             {
                 throw new AssertionError("timed out after " + TimeUnit.NANOSECONDS.toSeconds(DEADLINE_NS) +
                     " s waiting until " + what +
-                    members.stream().map(MemberProcess::toString).collect(Collectors.joining()));
+                    members.stream().map(JavaProcess::toString).collect(Collectors.joining()));
             }
             try
             {
@@ -255,7 +276,7 @@ public final class ProcessCluster implements AutoCloseable
 
     private void checkNoneDied()
     {
-        final String died = members.stream().filter(MemberProcess::hasDied).map(MemberProcess::toString)
+        final String died = members.stream().filter(JavaProcess::hasDied).map(JavaProcess::toString)
             .collect(Collectors.joining());
         if (!died.isEmpty())
         {
@@ -266,12 +287,7 @@ public final class ProcessCluster implements AutoCloseable
     /** Returns a member's standard output and standard error, across all its restarts. Print it when a test fails. */
     public String output(final int memberId)
     {
-        return member(memberId).output();
-    }
-
-    private MemberProcess member(final int memberId)
-    {
-        return members.get(Objects.checkIndex(memberId, members.size()));
+        return launcher.member(memberId).output();
     }
 
     /**
@@ -289,26 +305,7 @@ public final class ProcessCluster implements AutoCloseable
         }
         finally
         {
-            finish();
-        }
-    }
-
-    private void finish()
-    {
-        end();
-        Runtime.getRuntime().removeShutdownHook(atExit);
-    }
-
-    private void end()
-    {
-        members.forEach(MemberProcess::kill);
-        try
-        {
-            members.forEach(MemberProcess::awaitEnd);
-        }
-        finally
-        {
-            files.deleteTemporary();
+            launcher.close();
         }
     }
 
@@ -324,7 +321,7 @@ public final class ProcessCluster implements AutoCloseable
         private Builder(final MachineFactory factory)
         {
             this.factory = factory;
-            // What a killed process has written stays, so nothing needs to be forced.
+            // What a killed process has written stays in the page cache, so no fsync is needed.
             options.setProperty("durability", "WRITTEN");
             options.setProperty("segmentLength", "16m");
         }
@@ -391,28 +388,24 @@ public final class ProcessCluster implements AutoCloseable
          */
         public ProcessCluster start()
         {
+            final ProcessCluster cluster = new ProcessCluster(this);
+            boolean isStarted = false;
             try
             {
-                final ProcessCluster cluster =
-                    new ProcessCluster(new ClusterFiles(directory, size), FreePorts.members(size));
-                boolean isStarted = false;
-                try
-                {
-                    cluster.startAll(this);
-                    isStarted = true;
-                    return cluster;
-                }
-                finally
-                {
-                    if (!isStarted)
-                    {
-                        cluster.finish();
-                    }
-                }
+                cluster.startAll(this);
+                isStarted = true;
+                return cluster;
             }
             catch (final IOException ex)
             {
                 throw new UncheckedIOException("the members' files cannot be created: " + ex, ex);
+            }
+            finally
+            {
+                if (!isStarted)
+                {
+                    cluster.launcher.close();
+                }
             }
         }
     }

@@ -3,7 +3,7 @@
  * Tests on real processes: {@link io.synod.processes.ProcessCluster}.
  *
  * <pre>
- *   ProcessCluster --starts, kills, pauses--&gt; MemberProcess
+ *   ProcessCluster --starts, kills, pauses--&gt; ClusterLauncher
  *         |                                       |
  *         |                                       v a JVM
  *         |                                    MemberMain --&gt; SynodNode with your state machine
@@ -11,6 +11,7 @@
  *      CutLinks, a file in memory &lt;--reads-- LossySockets of its media driver
  * </pre>
  *
- * May import: {@code io.synod.node}, {@code io.synod.transport.aeron}, {@code io.synod.protocol}, {@code io.synod}.
+ * May import: {@code io.synod.testkit}, {@code io.synod.node},
+ * {@code io.synod.transport.aeron}, {@code io.synod.protocol}, {@code io.synod}.
  */
 package io.synod.processes;

@@ -115,7 +115,7 @@ public class JavaProcess
     }
 
     /** Starts it, or starts it again. */
-    public final void start(final ProcessBuilder builder)
+    public void start(final ProcessBuilder builder)
     {
         if (isAlive())
         {
@@ -123,7 +123,7 @@ public class JavaProcess
         }
         if (log != null)
         {
-            builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+            redirect(builder, ProcessBuilder.Redirect.appendTo(log.toFile()));
         }
         try
         {
@@ -135,6 +135,12 @@ public class JavaProcess
         }
         isPaused = false;
         isEnded = false;
+    }
+
+    /** Sends the standard output and the errors to the log. */
+    protected void redirect(final ProcessBuilder builder, final ProcessBuilder.Redirect toLog)
+    {
+        builder.redirectErrorStream(true).redirectOutput(toLog);
     }
 
     /** The current process, for its streams and its exit code. Null before the first start. */

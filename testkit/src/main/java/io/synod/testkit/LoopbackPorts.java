@@ -91,7 +91,8 @@ public final class LoopbackPorts
         return false;
     }
 
-    private static boolean isFree(final InetAddress host, final int port)
+    /** Whether a port is free for both UDP and TCP. */
+    public static boolean isFree(final InetAddress host, final int port)
     {
         final InetSocketAddress address = new InetSocketAddress(host, port);
         try (DatagramSocket udp = new DatagramSocket(null); ServerSocket tcp = new ServerSocket())

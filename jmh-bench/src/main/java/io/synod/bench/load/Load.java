@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.load;
 
-import java.util.Properties;
+import java.util.Scanner;
 
 import org.agrona.BitUtil;
 
@@ -94,29 +94,30 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return warmUpSeconds == UNTIL_WARM;
     }
 
-    /** Reads what {@link #write} wrote. */
-    public static Load read(final Properties from)
+    /** Commands at a fixed rate. */
+    public static Load open(final int payload, final double rate, final int warmUpSeconds, final int seconds)
     {
-        return new Load(
-            Kind.valueOf(from.getProperty("kind")),
-            Integer.parseInt(from.getProperty("payload")),
-            Integer.parseInt(from.getProperty("window")),
-            Double.parseDouble(from.getProperty("rate")),
-            Integer.parseInt(from.getProperty("warmUpSeconds")),
-            Integer.parseInt(from.getProperty("seconds")),
-            Integer.parseInt(from.getProperty("stopped")));
+        return new Load(Kind.OPEN, payload, MAX_WINDOW, rate, warmUpSeconds, seconds);
     }
 
-    /** Writes this load for another process. */
-    public void write(final Properties to)
+    /** Commands at a fixed rate, until the last leader has been killed, or for ten minutes. */
+    public static Load failOver(final int payload, final double rate, final int warmUpSeconds)
     {
-        to.setProperty("kind", kind.name());
-        to.setProperty("payload", Integer.toString(payload));
-        to.setProperty("window", Integer.toString(window));
-        to.setProperty("rate", Double.toString(rate));
-        to.setProperty("warmUpSeconds", Integer.toString(warmUpSeconds));
-        to.setProperty("seconds", Integer.toString(seconds));
-        to.setProperty("stopped", Integer.toString(stopped));
+        return new Load(Kind.FAIL_OVER, payload, MAX_WINDOW, rate, warmUpSeconds, 600);
+    }
+
+    /** Parses the result of {@link #toLine}. */
+    public static Load parse(final String line)
+    {
+        final Scanner words = new Scanner(line);
+        return new Load(Kind.valueOf(words.next()), words.nextInt(), words.nextInt(), Double.parseDouble(words.next()),
+            words.nextInt(), words.nextInt(), words.nextInt());
+    }
+
+    /** Encodes this load for another process. */
+    public String toLine()
+    {
+        return kind + " " + payload + " " + window + " " + rate + " " + warmUpSeconds + " " + seconds + " " + stopped;
     }
 
     /** Describes this load for tables. */

@@ -2,13 +2,14 @@
 package io.synod.bench.load;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 
 import org.HdrHistogram.Histogram;
+import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.bench.pause.GapLog;
 import io.synod.bench.system.Client;
 
 /**
@@ -23,18 +24,21 @@ final class Pump implements Client.Acks
     /** The measured time is counted in this many parts, to show an unsteady rate. */
     private static final int PARTS = 4;
     private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
-    /** Linux wakes a sleeper later than it was asked to. */
+    /** Linux wakes a sleeping thread later than requested. */
     private static final long AWAKE_AGAIN_NS = 2 * SLEEP_NS;
     private static final long HIGHEST_NS = 600_000_000_000L;
     private static final int MASK = Load.MAX_WINDOW - 1;
 
     private final Client client;
     private final Load load;
-    private final Pace pace;
+    private final long startNs;
+    /** The time between two commands at a fixed rate. */
+    private final double intervalNs;
     private final long partNs;
     private final long[] acksByPart = new long[PARTS];
     private final Histogram latencies = new Histogram(HIGHEST_NS, 3);
-    private final GapLog gaps = new GapLog();
+    /** Preallocated for more than a long run needs, so that nothing is allocated during the run. */
+    private final LongArrayList gapsNs = new LongArrayList(1 << 16, 0);
     private final long[] stampsNs = new long[Load.MAX_WINDOW];
     private final boolean[] isAcked = new boolean[Load.MAX_WINDOW];
     private final UnsafeBuffer command;
@@ -42,19 +46,15 @@ final class Pump implements Client.Acks
     private long fromNs;
     private long toNs;
     private long offered;
-    /** All before this one are acknowledged. */
+    /** The number of commands whose scheduled time has been used. */
+    private long scheduled;
+    /** All commands before this number are acknowledged. */
     private long ackedThrough;
     private long acks;
     private long lastAckNs;
     private long longestGapNs;
     private long killedNs = Long.MAX_VALUE;
     private long recoveredNs;
-
-    /** A load that begins now. */
-    Pump(final Client client, final Load load, final long startNs)
-    {
-        this(client, load, startNs, 0);
-    }
 
     /** A load that begins now, after earlier loads whose {@code firstNumber} commands were all acknowledged. */
     Pump(final Client client, final Load load, final long startNs, final long firstNumber)
@@ -65,7 +65,8 @@ final class Pump implements Client.Acks
         this.partNs = load.seconds() * 1_000_000_000L / PARTS;
         this.client = client;
         this.load = load;
-        this.pace = Pace.of(load, startNs);
+        this.startNs = startNs;
+        this.intervalNs = 1e9 / load.rate();
         this.fromNs = startNs + load.warmUpSeconds() * 1_000_000_000L;
         this.warmNs = fromNs - load.warmUpSeconds() * 1_000_000_000L / LAST_PART;
         this.toNs = fromNs + load.seconds() * 1_000_000_000L;
@@ -85,7 +86,7 @@ final class Pump implements Client.Acks
         fromNs = atNs;
         toNs = atNs + PARTS * partNs;
         latencies.reset();
-        gaps.clear();
+        gapsNs.clear();
         Arrays.fill(acksByPart, 0);
         longestGapNs = 0;
     }
@@ -93,15 +94,15 @@ final class Pump implements Client.Acks
     /** One iteration: offers the commands that are due, and polls for acknowledgements. */
     int turn(final long atNs)
     {
-        return hear(offerDue(atNs), atNs);
+        return poll(offerDue(atNs), atNs);
     }
 
-    /** The client may sleep only if that makes no command late. */
-    private int hear(final int offeredNow, final long atNs)
+    /** Polls for acknowledgements. The client may sleep only if that makes no command late. */
+    private int poll(final int offeredNow, final long atNs)
     {
         final int work = offeredNow + client.poll(this);
         // A command that is due but not offered waits for an acknowledgement, because of back pressure.
-        final boolean isDueSoon = !pace.isDue(atNs) && pace.isDue(atNs + AWAKE_AGAIN_NS);
+        final boolean isDueSoon = !isDue(atNs) && isDue(atNs + AWAKE_AGAIN_NS);
         if (work > 0 || isDueSoon || !client.awaitAck(SLEEP_NS))
         {
             return work;
@@ -109,18 +110,30 @@ final class Pump implements Client.Acks
         return client.poll(this);
     }
 
+    private boolean isDue(final long atNs)
+    {
+        return load.kind() == Load.Kind.WINDOW || atNs - dueNs() >= 0;
+    }
+
+    private long dueNs()
+    {
+        return startNs + (long)(scheduled * intervalNs);
+    }
+
     private int offerDue(final long atNs)
     {
         final int window = atNs - warmNs < 0 ? Math.max(load.window(), Load.WARM_WINDOW) : load.window();
         int work = 0;
-        while (work < BURST && offered - ackedThrough < window && pace.isDue(atNs))
+        while (work < BURST && offered - ackedThrough < window && isDue(atNs))
         {
             command.putLong(0, offered);
             if (!client.offer(offered, command, load.payload()))
             {
                 break;
             }
-            stampsNs[(int)offered & MASK] = pace.take(atNs);
+            // At a fixed rate, latency counts from the scheduled time, which avoids coordinated omission.
+            stampsNs[(int)offered & MASK] = load.kind() == Load.Kind.WINDOW ? atNs : dueNs();
+            scheduled++;
             isAcked[(int)offered & MASK] = false;
             offered++;
             work++;
@@ -134,13 +147,13 @@ final class Pump implements Client.Acks
      */
     int drain()
     {
-        return hear(load.kind() == Load.Kind.OPEN ? offerDue(toNs - 1) : 0, toNs - 1);
+        return poll(load.kind() == Load.Kind.OPEN ? offerDue(toNs - 1) : 0, toNs - 1);
     }
 
     /** Whether no command is in flight, and all that were due have been offered. */
     boolean isDrained()
     {
-        return inFlight() == 0 && (load.kind() != Load.Kind.OPEN || !pace.isDue(toNs - 1));
+        return inFlight() == 0 && (load.kind() != Load.Kind.OPEN || !isDue(toNs - 1));
     }
 
     @Override
@@ -172,10 +185,11 @@ final class Pump implements Client.Acks
             acksByPart[(int)((ackNs - fromNs) / partNs)]++;
             longestGapNs = Math.max(longestGapNs, ackNs - Math.max(lastAckNs, fromNs));
         }
-        if (ackNs - fromNs >= 0 && lastAckNs - toNs < 0)
+        if (ackNs - Math.max(lastAckNs, fromNs) >= ClientResult.MIN_GAP_NS && lastAckNs - toNs < 0)
         {
             // A gap that spans the end of the measurement counts in full.
-            gaps.add(Math.max(lastAckNs, fromNs), ackNs);
+            gapsNs.addLong(Math.max(lastAckNs, fromNs));
+            gapsNs.addLong(ackNs);
         }
         lastAckNs = ackNs;
         if (killedNs != Long.MAX_VALUE && stampNs - killedNs >= 0)
@@ -237,9 +251,10 @@ final class Pump implements Client.Acks
         return acks;
     }
 
-    GapLog gaps()
+    /** See {@link ClientResult#gapsNs}. */
+    List<Long> gapsNs()
     {
-        return gaps;
+        return gapsNs;
     }
 
     long longestGapNs()
@@ -251,9 +266,9 @@ final class Pump implements Client.Acks
     long neverAcked()
     {
         long neverOffered = 0;
-        while (load.kind() == Load.Kind.OPEN && pace.isDue(toNs - 1))
+        while (load.kind() == Load.Kind.OPEN && isDue(toNs - 1))
         {
-            pace.take(toNs);
+            scheduled++;
             neverOffered++;
         }
         return offered - acks + neverOffered;

@@ -1,14 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.network;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.sun.security.auth.module.UnixSystem;
+
+import io.synod.bench.load.Child;
+import io.synod.bench.load.RunFailure;
 
 /**
  * Six hosts, each a network namespace. Hosts 0 to 2 are for the members, each in a separate region. {@link #NEAR} has a
@@ -33,12 +40,16 @@ public final class Rig implements AutoCloseable
         "cc", "gcc and libc6-dev", "ip", "iproute2", "nsenter", "util-linux", "nft", "nftables", "ethtool", "ethtool",
         "etcd", "etcd-server");
 
-    private final Relay relay;
+    /** The process of {@code relay.c}, which owns the hosts' namespaces and carries packets between them. */
+    private final Child relay;
+    /** For each host, the relay's file descriptor of its namespace. */
+    private final String[] descriptors;
     private int natRenewals;
 
-    private Rig(final Relay relay)
+    private Rig(final Child relay)
     {
         this.relay = relay;
+        descriptors = relay.await("", Child.PATIENCE).split(" ");
     }
 
     /** Returns what this machine lacks to run a rig, with further programs: nft, ethtool or etcd. */
@@ -49,15 +60,24 @@ public final class Rig implements AutoCloseable
             return Optional.of("needs root on Linux, to create network namespaces");
         }
         return Stream.concat(Stream.of("cc", "ip", "nsenter"), programs.stream())
-            .filter(program -> !Programs.exists(program))
+            .filter(program -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .noneMatch(directory -> Files.isExecutable(Path.of(directory, program))))
             .map(program -> "needs the program " + program + " (on Debian, install " + PACKAGES.get(program) + ")")
             .findFirst();
     }
 
     /** Creates the hosts with clear links. The relay is compiled into the directory. */
-    public static Rig create(final Path directory)
+    public static Rig create(final Path directory) throws IOException
     {
-        final Rig rig = new Rig(Relay.start(directory, HOSTS));
+        final Path source = directory.resolve("relay.c");
+        final String program = directory.resolve("relay").toString();
+        try (InputStream resource = Rig.class.getResourceAsStream("relay.c"))
+        {
+            Files.write(source, resource.readAllBytes());
+        }
+        run(new ProcessBuilder("cc", "-std=c11", "-O2", "-Wall", "-Werror", "-o", program, source.toString()));
+        final Rig rig = new Rig(
+            Child.launch(new ProcessBuilder(program, Integer.toString(HOSTS)), directory.resolve("relay.log")));
         try
         {
             for (int host = 0; host < HOSTS; host++)
@@ -72,7 +92,7 @@ public final class Rig implements AutoCloseable
             rig.wire(0, NEAR);
             return rig;
         }
-        catch (final RigException ex)
+        catch (final RunFailure ex)
         {
             rig.close();
             throw ex;
@@ -89,7 +109,7 @@ public final class Rig implements AutoCloseable
     public ProcessBuilder on(final int host, final ProcessBuilder builder)
     {
         return builder.command(Stream.concat(
-            Stream.of("nsenter", "--net=" + relay.namespace(host)), builder.command().stream()).toList());
+            Stream.of("nsenter", "--net=" + namespace(host)), builder.command().stream()).toList());
     }
 
     /** Changes all links between regions. */
@@ -99,7 +119,8 @@ public final class Rig implements AutoCloseable
         {
             for (int to = 0; to <= ROUTER; to++)
             {
-                relay.shape(from, to, shape);
+                relay.ask("link " + from + " " + to + " " + shape.roundTripMs() * 500 + " " + shape.lossPercent() +
+                    " " + shape.megabits() + " " + shape.maxPacket());
             }
         }
     }
@@ -107,13 +128,13 @@ public final class Rig implements AutoCloseable
     /** Returns what the relay has counted so far. */
     public Traffic traffic()
     {
-        return relay.traffic();
+        return new Traffic(Stream.of(relay.ask("count").split(" ")).mapToLong(Long::parseLong).toArray());
     }
 
     /** Returns the CPU time that the relay has used so far. */
-    public Duration relayCpuTime()
+    public long relayCpuNs()
     {
-        return relay.cpuTime();
+        return relay.cpuNs();
     }
 
     /** Selects the congestion control of new TCP connections between the members' hosts, such as "cubic". */
@@ -154,8 +175,7 @@ public final class Rig implements AutoCloseable
             run(ROUTER, "ip address add 192.168.79.1/24 dev to" + PRIVATE);
             run(PRIVATE, "ip address add 192.168.79.2/24 dev to" + ROUTER);
             run(PRIVATE, "ip route add " + SUBNET + "0/24 via 192.168.79.1");
-            final ProcessBuilder forward = new ProcessBuilder("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward");
-            Programs.run(on(ROUTER, forward).command());
+            run(on(ROUTER, new ProcessBuilder("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward")));
         }
         final int firstPort = 10_000 + NAT_PORTS * (natRenewals++ % 20);
         // Linux forgets the masqueraded connections of a device that goes down.
@@ -182,19 +202,45 @@ public final class Rig implements AutoCloseable
 
     private void addVeth(final int a, final int b)
     {
-        run(a, "ip link add to" + b + " type veth peer name to" + a + " netns " + relay.namespace(b));
+        run(a, "ip link add to" + b + " type veth peer name to" + a + " netns " + namespace(b));
         run(a, "ip link set to" + b + " up");
         run(b, "ip link set to" + a + " up");
     }
 
+    /** Returns a path that {@code ip} and {@code nsenter} accept as the host's network namespace. */
+    private String namespace(final int host)
+    {
+        return "/proc/" + relay.process().pid() + "/fd/" + descriptors[host];
+    }
+
     private String run(final int host, final String command)
     {
-        return Programs.run(on(host, new ProcessBuilder(command.split(" "))).command());
+        return run(on(host, new ProcessBuilder(command.split(" "))));
+    }
+
+    /** Returns a program's output, or throws an exception that contains it if the program fails. */
+    private static String run(final ProcessBuilder builder)
+    {
+        try
+        {
+            final Process process = builder.redirectErrorStream(true).start();
+            final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (process.onExit().join().exitValue() != 0)
+            {
+                throw new RunFailure("'" + String.join(" ", builder.command()) + "' failed: " + output);
+            }
+            return output;
+        }
+        catch (final IOException ex)
+        {
+            throw new RunFailure(ex.getMessage());
+        }
     }
 
     @Override
     public void close()
     {
+        relay.kill();
         relay.close();
     }
 }

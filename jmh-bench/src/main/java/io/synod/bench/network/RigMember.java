@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.network;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import picocli.CommandLine.Command;
+
 import io.synod.ReplicatedStateMachine;
+import io.synod.bench.load.Requests;
 import io.synod.node.NodeBuilder;
 import io.synod.node.SynodNode;
 import io.synod.transport.client.MemberChange;
@@ -36,7 +36,7 @@ public final class RigMember
      * Arguments: the id, the members, the data directory, the megabytes of a snapshot or 0 for no state machine, and
      * options as {@code name=value}.
      */
-    public static void main(final String[] args) throws IOException, InterruptedException
+    public static void main(final String[] args) throws Exception
     {
         final int id = Integer.parseInt(args[0]);
         final NodeBuilder builder = SynodNode.builder(id, args[1], Path.of(args[2]));
@@ -50,14 +50,12 @@ public final class RigMember
             final String[] option = args[i].split("=", 2);
             builder.option(option[0], option[1]);
         }
-        try (SynodNode node = builder.start();
-            BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)))
+        try (SynodNode node = builder.start())
         {
-            System.out.println("RUNNING");
-            for (String line = lines.readLine(); line != null; line = lines.readLine())
+            Requests.serve(line ->
             {
                 final String[] request = line.split(" ", 2);
-                System.out.println(switch (request[0])
+                return switch (request[0])
                 {
                     case "decided" -> node.decidedSequence();
                     case "restored" -> state.restoredBytes;
@@ -65,8 +63,8 @@ public final class RigMember
                     case "lead" -> lead(node, id);
                     case "save" -> save(node, Path.of(request[1]));
                     default -> throw new IllegalArgumentException("invalid request: " + line);
-                });
-            }
+                };
+            });
         }
     }
 

@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.network;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Queue;
-import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -17,9 +13,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.bench.load.Requests;
+import io.synod.bench.load.RunSpec;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
-import io.synod.bench.system.Contender;
+import io.synod.bench.system.ClusterSetup.FailOver;
 
 /**
  * A client's process. It exits when its input ends, and answers each request with a line:
@@ -76,19 +74,13 @@ public final class RigWriter implements Client.Acks
     }
 
     /**
-     * Arguments: {@code synod} and client options as {@code name=value}; or the name of a {@link Contender} and the
+     * Arguments: {@code synod} and client options as {@code name=value}; or the name of a contender and the
      * loopback port of its leader.
      */
     public static void main(final String[] args) throws Exception
     {
         final Queue<String> requests = new ConcurrentLinkedQueue<>();
-        final Thread reader = new Thread(() ->
-        {
-            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach(requests::add);
-            requests.add(EXIT);
-        }, "requests");
-        reader.setDaemon(true);
-        reader.start();
+        Requests.forEach(requests::add, () -> requests.add(EXIT));
         int exitCode = 0;
         try (Client client = connect(args))
         {
@@ -115,15 +107,9 @@ public final class RigWriter implements Client.Acks
             }
             return new Sessions(options);
         }
-        for (final Contender contender : ServiceLoader.load(Contender.class))
-        {
-            if (contender.name().equals(args[0]))
-            {
-                return contender.connect(new ClusterSetup(
-                    1, Integer.parseInt(args[1]), Path.of(""), true, 0, ClusterSetup.FailOver.DEFAULT, Map.of()));
-            }
-        }
-        throw new IllegalArgumentException("the class path has no client for " + args[0]);
+        final ClusterSetup setup =
+            new ClusterSetup(1, Integer.parseInt(args[1]), Path.of(""), true, 0, FailOver.DEFAULT, Map.of());
+        return new RunSpec(args[0], setup).loadContender().connect(setup);
     }
 
     private void run(final Queue<String> requests)

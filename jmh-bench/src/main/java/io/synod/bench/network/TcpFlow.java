@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.network;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
+
+import io.synod.bench.load.Requests;
 
 /**
  * One end of a bulk TCP transfer. It prints {@code RUNNING}, answers each line of its input with the bytes received so
@@ -26,7 +25,7 @@ public final class TcpFlow
     }
 
     /** Arguments: {@code send} or {@code receive}, and the receiver's address. The receiver must start first. */
-    public static void main(final String[] args) throws IOException
+    public static void main(final String[] args) throws Exception
     {
         final InetAddress address = InetAddress.getByName(args[1]);
         final AtomicLong received = new AtomicLong();
@@ -45,9 +44,7 @@ public final class TcpFlow
         }
         thread.setDaemon(true);
         thread.start();
-        System.out.println("RUNNING");
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-            .forEach(line -> System.out.println(received.get()));
+        Requests.serve(request -> received.get());
     }
 
     private static void send(final Socket socket)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Records pauses of the machine, threads and JVMs, and the gaps in acknowledgements that they may explain.
+ * Measures what can disturb a benchmark: pauses of the machine, steal time, and the CPU time of the JIT compilers.
  *
  * <p>May import no other package of this module.
  */

@@ -7,30 +7,25 @@ import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.synod.bench.load.RunFailure;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.testkit.JavaProcess;
 
 /** Runs {@code synod backup} as an operator would, in a new JVM, and measures how it delays a load. */
-final class BackupPause
+record BackupPause(ClusterSetup setup)
 {
     private static final int ROUNDS = 3;
     private static final int IN_FLIGHT = 32;
     private static final int LIMIT_SECONDS = 600;
 
-    private final ClusterSetup setup;
-    private final String tool = System.getProperty("synod.bench.tool", "./synod");
-
-    BackupPause(final ClusterSetup setup)
-    {
-        this.setup = setup;
-    }
+    private static final String TOOL = System.getProperty("synod.bench.tool", "./synod");
 
     /** Returns a sentence for the report. */
     String measure(final String store, final Supplier<CompletableFuture<?>> request) throws InterruptedException
     {
-        // The script builds the tool if it must, which is not to be measured.
-        run(List.of(tool, "--version"));
-        final List<String> command = new ArrayList<>(List.of(tool, "backup", setup.directory() + "/backup",
+        // The first call may build the tool, which must not be measured.
+        run(List.of(TOOL, "--version"));
+        final List<String> command = new ArrayList<>(List.of(TOOL, "backup", setup.directory() + "/backup",
             "--replace", "--log", store, "--members", "0=127.0.0.1:" + setup.port(0)));
         if (setup.options().containsKey("keys"))
         {

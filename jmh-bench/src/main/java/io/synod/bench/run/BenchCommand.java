@@ -1,27 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.io.IOException;
+import java.net.URISyntaxException;
+
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
+import io.synod.bench.BenchMain;
+import io.synod.bench.load.RunFailure;
 import io.synod.protocol.ConfigException;
 
 /** The {@code synod bench} command. */
 @Command(
-    name = "synod bench",
-    mixinStandardHelpOptions = true,
+    name = "synod bench", mixinStandardHelpOptions = true,
     subcommands = {
-        LatencyCommand.class, ThroughputCommand.class, OpenLoopCommand.class, FailOverCommand.class,
-        FollowerCommand.class, PausesCommand.class, SubscribersCommand.class, CatchUpCommand.class,
-        EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class, NetworkCommand.class,
-        ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class, ListenerCommand.class,
-        LogsCommand.class, TopicCommand.class, TransactionsCommand.class,
-        JmhCommand.class, RemovedCommand.class
-    },
+        LoadCommands.Latency.class, LoadCommands.Throughput.class, LoadCommands.OpenLoop.class,
+        LoadCommands.LeaderKills.class, LoadCommands.Follower.class, PausesCommand.class, SubscribersCommand.class,
+        CatchUpCommand.class, EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class,
+        NetworkCommand.class, ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class,
+        ListenerCommand.class, LogsCommand.class, LoadCommands.Topic.class, TransactionsCommand.class },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +
-    "with other systems for comparison.")
+        "with other systems for comparison.")
 public final class BenchCommand implements Runnable
 {
     private static final int USAGE = 2;
@@ -30,7 +32,7 @@ public final class BenchCommand implements Runnable
     @Spec
     private CommandSpec spec;
 
-    /** Ends the process with the exit code of the subcommand. */
+    /** Exits with the exit code of the subcommand. */
     public static void main(final String[] args)
     {
         System.exit(commandLine().execute(args));
@@ -41,7 +43,8 @@ public final class BenchCommand implements Runnable
         final CommandLine commandLine = new CommandLine(new BenchCommand())
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setExecutionExceptionHandler(BenchCommand::onProblem);
-        commandLine.getSubcommands().get(RemovedCommand.NAME).setUnmatchedArgumentsAllowed(true);
+        commandLine.getSubcommands().get("jmh").setUnmatchedArgumentsAllowed(true);
+        commandLine.getSubcommands().get("model").setUnmatchedArgumentsAllowed(true);
         return commandLine;
     }
 
@@ -55,6 +58,21 @@ public final class BenchCommand implements Runnable
             problem.printStackTrace(commandLine.getErr());
         }
         return isMistake ? USAGE : FAULT;
+    }
+
+    @Command(description = "Runs the JMH microbenchmarks, with JMH's own arguments; see bench jmh -h.")
+    void jmh() throws IOException, URISyntaxException
+    {
+        BenchMain.main(spec.subcommands().get("jmh").getUnmatchedArguments().toArray(String[]::new));
+    }
+
+    /** Keeps the name of a removed command, so that scripts which call it get a clear error. */
+    @Command(hidden = true)
+    void model()
+    {
+        throw new ConfigException(
+            "this command was removed, because its estimates were valid for only one machine. Measure yours with " +
+            "./synod bench compare");
     }
 
     @Override

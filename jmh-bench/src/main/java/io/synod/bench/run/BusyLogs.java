@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-import io.synod.LogOptions;
+import io.synod.bench.load.Child;
 
-import static io.synod.bench.run.LogsCluster.format;
+import static io.synod.bench.run.Text.format;
 
 /** Measures the rate of several busy logs, and how their work spreads over the members. */
 record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
@@ -26,10 +26,10 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     private static final int PACED_RATE = 1000;
     private static final int LATER_WARM_UP_DIVISOR = 4;
 
-    void measureRates(final LogsCluster cluster) throws InterruptedException
+    void measureRates(final Cluster cluster) throws InterruptedException
     {
-        final List<String> names = cluster.create("log", MANY, LogOptions.defaults());
-        try (LogsLoad load = cluster.load(names, 1))
+        final List<String> names = new LogsClient(cluster).create("log", MANY);
+        try (LogsLoad load = new LogsClient(cluster).load(names, 1))
         {
             measureWarmUp(load);
             measureColdMember(cluster, load);
@@ -56,12 +56,11 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         rows.accept("64 logs, one command in flight each", format("%,.0f/s", warm));
     }
 
-    private void measureColdMember(final LogsCluster cluster, final LogsLoad load)
+    private void measureColdMember(final Cluster cluster, final LogsLoad load)
     {
-        cluster.processes().members().get(0).kill();
-        final Child member = cluster.processes().startAgain(0);
-        final CompletableFuture<String> started =
-            CompletableFuture.supplyAsync(() -> member.await("RUNNING", Processes.START_LIMIT));
+        cluster.members.get(0).kill();
+        final Child member = cluster.launcher.start(0);
+        final CompletableFuture<Void> started = CompletableFuture.runAsync(member::awaitRunning);
         while (!started.isDone())
         {
             load.run(SECOND.dividedBy(10));
@@ -77,10 +76,10 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     }
 
     private static double rate(
-        final LogsCluster cluster, final List<String> names, final int windowEach, final Duration warmUp,
+        final Cluster cluster, final List<String> names, final int windowEach, final Duration warmUp,
         final Duration time)
     {
-        try (LogsLoad load = cluster.load(names, windowEach))
+        try (LogsLoad load = new LogsClient(cluster).load(names, windowEach))
         {
             load.run(warmUp);
             return rate(load, time);
@@ -88,10 +87,11 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     }
 
     /** The JIT compilers are left out, because six members on few cores take minutes to finish compiling. */
-    void measureCpu(final LogsCluster cluster) throws InterruptedException
+    void measureCpu(final Cluster cluster) throws InterruptedException
     {
-        final List<Child> members = cluster.processes().members();
-        try (LogsLoad load = cluster.load(cluster.create("log", SPREAD, LogOptions.defaults()), WINDOW))
+        final List<Child> members = cluster.members;
+        final LogsClient logs = new LogsClient(cluster);
+        try (LogsLoad load = logs.load(logs.create("log", SPREAD), WINDOW))
         {
             load.pace(PACED_RATE);
             load.run(warmUp);

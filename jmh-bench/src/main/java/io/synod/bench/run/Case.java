@@ -3,6 +3,7 @@ package io.synod.bench.run;
 
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
+import io.synod.bench.system.Contender;
 
 /**
  * One row of a comparison, the same for each contender. The fields are as in
@@ -10,11 +11,6 @@ import io.synod.bench.system.ClusterSetup.FailOver;
  */
 record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile)
 {
-    Case(final Load load, final boolean isForced, final int mtuLength, final FailOver failOver)
-    {
-        this(load, isForced, mtuLength, failOver, Profile.CUSTOM);
-    }
-
     /** Whether this case can run on the cluster that has just run the previous one. */
     boolean canFollow(final Case previous)
     {
@@ -23,9 +19,18 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
     }
 
     /** Whether it kills or suspends members. */
-    boolean disturbsMembers()
+    private boolean disturbsMembers()
     {
         return load.kind() == Load.Kind.FAIL_OVER || load.stopped() > 0;
+    }
+
+    /** Whether a contender can run this case. */
+    boolean suits(final Contender contender)
+    {
+        return (!disturbsMembers() || contender.survivesItsLeader()) &&
+            (!contender.takesOneAtATime() || load.window() == 1) &&
+            (failOver != FailOver.EQUAL || contender.hasEqualTimeouts()) &&
+            (!profile.hasCredentials() || "synod".equals(contender.name()));
     }
 
     String describe()

@@ -15,6 +15,8 @@ import java.util.stream.LongStream;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
+import io.synod.bench.load.RunFailure;
+
 /** Keeps a number of asynchronous requests in flight, each followed by the next, and measures them. */
 final class ClosedLoops
 {

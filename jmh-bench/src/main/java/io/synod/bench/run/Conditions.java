@@ -3,17 +3,19 @@ package io.synod.bench.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+
+import static io.synod.bench.run.Text.format;
 
 /**
  * What may have disturbed a measurement.
  *
+ * @param pauseNs    the machine's longest pause, as seen by a thread that only sleeps.
  * @param stolen     share of all CPUs' time that the host gave to other virtual machines.
  * @param others     share of all CPUs' time that other programs used.
  * @param compiling  share of one CPU that the JIT compilers of all processes used.
  * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
  */
-record Conditions(WarmUp warmUp, double stolen, double others, double compiling, double rateSpread)
+record Conditions(WarmUp warmUp, long pauseNs, double stolen, double others, double compiling, double rateSpread)
 {
     private static final double MAX_STOLEN = 0.05;
     private static final double MAX_OTHERS = 0.10;
@@ -31,11 +33,11 @@ record Conditions(WarmUp warmUp, double stolen, double others, double compiling,
         return reasons;
     }
 
-    private static void addIfAbove(final List<String> to, final double share, final double limit, final String format)
+    private static void addIfAbove(final List<String> to, final double share, final double limit, final String pattern)
     {
         if (share > limit)
         {
-            to.add(String.format(Locale.ROOT, format, 100 * share));
+            to.add(format(pattern, 100 * share));
         }
     }
 
@@ -47,10 +49,10 @@ record Conditions(WarmUp warmUp, double stolen, double others, double compiling,
 
     String describe()
     {
-        return String.format(Locale.ROOT, "warm-up %.0f s", warmUp.seconds()) +
+        return format("warm-up %.0f s", warmUp.seconds()) +
             (warmUp.isCutShort() ? " (limit reached)" : "") +
             (Double.isNaN(warmUp.firstRate()) ? "" :
-                String.format(Locale.ROOT, ", %,.0f/s in its first %d s", warmUp.firstRate(), WarmUp.FIRST_SECONDS)) +
+                format(", %,.0f/s in its first %d s", warmUp.firstRate(), WarmUp.FIRST_SECONDS)) +
             (noise().isEmpty() ? "" : "; NOISY: " + String.join(", ", noise()));
     }
 }

@@ -7,8 +7,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -17,12 +15,9 @@ import java.util.function.BooleanSupplier;
 
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import io.synod.bench.pause.MachinePauses;
-import io.synod.protocol.ConfigException;
 import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
@@ -32,20 +27,17 @@ import io.synod.snapshot.SnapshotWriter;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.KeyspaceView;
 
-/** Measures the memory and snapshot cost of a store with many keys. */
+import static io.synod.bench.run.Text.format;
+
 @Command(
-    name = "keys", mixinStandardHelpOptions = true,
+    name = "keys",
     description = "Measures a store with many keys in this JVM: memory, snapshot time, and put latency during a " +
     "snapshot. Set the heap size with SYNOD_JAVA_OPTS.")
-final class KeysCommand implements Callable<Integer>
+final class KeysCommand extends Scenario
 {
-    private static final double NANOS_PER_MILLI = 1e6;
     private static final int BUFFER_LENGTH = 1 << 16;
     private static final int SECTION = 0;
     private static final long WARM_UP_NS = TimeUnit.SECONDS.toNanos(5);
-
-    @Spec
-    private CommandSpec spec;
 
     @Option(names = "--keys", defaultValue = "5000000", description = "Number of keys (default: ${DEFAULT-VALUE}).")
     private int keys;
@@ -57,20 +49,18 @@ final class KeysCommand implements Callable<Integer>
     private int rate;
 
     @Override
-    public Integer call() throws IOException
+    void run() throws IOException
     {
-        if (keys < 1 || payload < 0 || rate < 1)
-        {
-            throw new ConfigException(
-                "--keys=" + keys + " and --rate=" + rate + " must be >= 1, and --payload=" + payload + " >= 0");
-        }
+        requirePositive("--keys", keys);
+        requirePositive("--rate", rate);
+        requireRange("--payload", payload, 0, Integer.MAX_VALUE);
         final long emptyBytes = usedBytes();
         Keyspace keyspace = new Keyspace();
         for (int i = 0; i < keys; i++)
         {
             put(keyspace, i);
         }
-        say("heap for a key: %d bytes, %d of them its own and its value's", (usedBytes() - emptyBytes) / keys,
+        say("heap per key: %d bytes, of which key and value are %d", (usedBytes() - emptyBytes) / keys,
             key(0).length + payload);
         final DiskSnapshotStorage storage = new DiskSnapshotStorage(Files.createTempDirectory("synod-bench-keys"));
         try (SnapshotStore snapshots = SnapshotStore.open(storage, true))
@@ -89,7 +79,6 @@ final class KeysCommand implements Callable<Integer>
         {
             IoUtil.delete(storage.directory().getParent().toFile(), true);
         }
-        return 0;
     }
 
     private SnapshotInfo write(final Keyspace keyspace, final SnapshotStore snapshots)
@@ -104,7 +93,7 @@ final class KeysCommand implements Callable<Integer>
         final SnapshotInfo snapshot = written.join();
         final long writtenNs = System.nanoTime() - fromNs;
         say("snapshot of %,d MiB written in %.1f s, its view frozen in %.1f ms; meanwhile %s",
-            snapshot.length() >> 20, writtenNs / 1e9, (frozenNs - fromNs) / NANOS_PER_MILLI, puts);
+            snapshot.length() >> 20, writtenNs / 1e9, (frozenNs - fromNs) / 1e6, puts);
         say("for as long without a snapshot %s", putFor(keyspace, writtenNs));
         return snapshot;
     }
@@ -134,9 +123,9 @@ final class KeysCommand implements Callable<Integer>
                 longestNs = Math.max(longestNs, nowNs - fromNs);
                 latestNs = Math.max(latestNs, nowNs - dueNs);
             }
-            return String.format(Locale.ROOT, "%,d puts, the longest %.1f ms, the latest %.1f ms after its " +
-                "time; longest pause of the JVM and the machine %.1f ms", puts, longestNs / NANOS_PER_MILLI,
-                latestNs / NANOS_PER_MILLI, pauses.longestNs() / NANOS_PER_MILLI);
+            return format("%,d puts, the longest %.1f ms, the latest %.1f ms after its " +
+                "time; longest pause of the JVM and the machine %.1f ms", puts, longestNs / 1e6,
+                latestNs / 1e6, pauses.longestNs() / 1e6);
         }
     }
 
@@ -170,11 +159,5 @@ final class KeysCommand implements Callable<Integer>
     {
         System.gc();
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    }
-
-    private void say(final String text, final Object... values)
-    {
-        spec.commandLine().getOut().println(String.format(Locale.ROOT, text, values));
-        spec.commandLine().getOut().flush();
     }
 }

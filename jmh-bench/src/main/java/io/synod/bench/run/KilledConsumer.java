@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.BiConsumer;
 
 import io.synod.Codec;
+import io.synod.bench.load.Child;
+import io.synod.bench.load.RunFailure;
 import io.synod.bench.synod.ConsumerMain;
 import io.synod.topics.Producer;
 import io.synod.topics.RecordId;
@@ -18,8 +20,9 @@ import io.synod.topics.Topic;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
-import static io.synod.bench.run.LogsCluster.await;
-import static io.synod.bench.run.LogsCluster.format;
+import static io.synod.bench.run.LogsClient.await;
+import static io.synod.bench.run.Text.format;
+import static io.synod.bench.run.Text.secondsSince;
 
 /** Measures how long the partitions of a killed consumer wait for the surviving one. */
 final class KilledConsumer
@@ -31,7 +34,7 @@ final class KilledConsumer
     {
     }
 
-    static void measure(final LogsCluster cluster, final BiConsumer<String, String> rows) throws InterruptedException
+    static void measure(final Cluster cluster, final BiConsumer<String, String> rows) throws InterruptedException
     {
         final Topic topic = await(Topics.on(cluster.client().logs()).create(ConsumerMain.TOPIC, PARTITIONS));
         final Producer<byte[]> producer = topic.producer(Codec.bytes());
@@ -42,21 +45,21 @@ final class KilledConsumer
         {
             for (int kill = 0; kill < KILLS; kill++)
             {
-                final Child victim = cluster.processes().startOther(ConsumerMain.class, "consumer-" + kill);
-                victim.await(ConsumerMain.ASSIGNED, Processes.START_LIMIT);
+                final Child victim = cluster.start(ConsumerMain.class, "consumer-" + kill, "");
+                victim.await(ConsumerMain.ASSIGNED, Child.PATIENCE);
                 victim.letRun(Duration.ofSeconds(1));
                 final long killedNs = System.nanoTime();
                 victim.kill();
                 final List<CompletableFuture<RecordId>> sent = new ArrayList<>();
                 for (int each = 0; each < PARTITIONS; each++)
                 {
-                    sent.add(producer.send(null, new byte[CompareCommand.SHORT]));
+                    sent.add(producer.send(null, new byte[Scenario.PAYLOAD]));
                 }
                 for (final CompletableFuture<RecordId> each : sent)
                 {
                     awaitHandled(await(each), handled, survivor, killedNs);
                 }
-                seconds.add(format("%.2f s", (System.nanoTime() - killedNs) / 1e9));
+                seconds.add(format("%.2f s", secondsSince(killedNs)));
             }
         }
         rows.accept("consumer with a lease of " + ConsumerMain.LEASE.toSeconds() + " s killed: all partitions resume",
@@ -69,7 +72,7 @@ final class KilledConsumer
     {
         while (handled.get(record.partition()) < record.sequence())
         {
-            if (survivor.completion().isDone() || System.nanoTime() - killedNs > Processes.START_LIMIT.toNanos())
+            if (survivor.completion().isDone() || System.nanoTime() - killedNs > Child.PATIENCE.toNanos())
             {
                 throw new RunFailure("partition " + record.partition() + " has not resumed");
             }

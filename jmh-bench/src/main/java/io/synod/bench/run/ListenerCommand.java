@@ -1,132 +1,96 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-import io.synod.bench.synod.ReadCosts;
-import io.synod.bench.synod.ReadCosts.Rate;
-import io.synod.bench.synod.ReadCosts.Way;
-import io.synod.journal.Durability;
+import io.synod.OrderedLog;
+import io.synod.bench.synod.SynodContender;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
-import io.synod.protocol.ConfigException;
 
-/** Compares listeners and blocking polls with a spinning poll. */
+import static io.synod.bench.run.Text.header;
+
 @Command(
-    name = "listener", mixinStandardHelpOptions = true,
+    name = "listener",
     description = "Compares listeners and blocking polls with a spinning poll, on a node and on a client: CPU time " +
-    "while idle, latency from append to handler, throughput and allocation. Runs in one process, without fsync.")
-final class ListenerCommand implements Callable<Integer>
+        "while idle, latency from append to handler, throughput and allocation. Runs in one process, without fsync.")
+final class ListenerCommand extends Scenario
 {
-    private static final double PERCENT = 100;
-    private static final double NANOS_PER_MICRO = 1e3;
+    @Option(names = "--members", description = "Number of members (default: ${DEFAULT-VALUE}).")
+    private int members = 3;
 
-    @Spec
-    private CommandSpec spec;
+    @Option(names = "--backlog", description = "Commands that a throughput round reads (default: ${DEFAULT-VALUE}).")
+    private int backlog = 1_000_000;
 
-    @Option(names = "--members", defaultValue = "3", description = "Number of members (default: ${DEFAULT-VALUE}).")
-    private int members;
+    @Option(names = "--samples", description = "Commands per latency round (default: ${DEFAULT-VALUE}).")
+    private int samples = 200;
 
-    @Option(names = "--backlog", defaultValue = "1000000",
-        description = "Commands of 100 bytes that a throughput round reads (default: ${DEFAULT-VALUE}).")
-    private int backlog;
+    @Option(names = "--rounds", description = "Rounds after one for warm-up (default: ${DEFAULT-VALUE}).")
+    private int rounds = 3;
 
-    @Option(names = "--samples", defaultValue = "200",
-        description = "Commands per latency round (default: ${DEFAULT-VALUE}).")
-    private int samples;
-
-    @Option(names = "--rounds", defaultValue = "3",
-        description = "Rounds after one for warm-up; the median is reported (default: ${DEFAULT-VALUE}).")
-    private int rounds;
-
-    @Option(names = "--idle-seconds", defaultValue = "3",
-        description = "Seconds for which an idle reader is measured (default: ${DEFAULT-VALUE}).")
-    private int idleSeconds;
+    @Option(names = "--idle-seconds", description = "Measured seconds of an idle reader (default: ${DEFAULT-VALUE}).")
+    private int idleSeconds = 3;
 
     @Override
-    public Integer call() throws Exception
+    void run() throws Exception
     {
-        if (members < 1 || backlog < 2 || samples < 1 || rounds < 1 || idleSeconds < 1)
-        {
-            throw new ConfigException("--members, --samples, --rounds and --idle-seconds must be >= 1, --backlog >= 2");
-        }
-        final int port = FreePorts.find(members);
-        final String addresses = IntStream.range(0, members).mapToObj(id -> id + "=127.0.0.1:" + (port + id))
-            .collect(Collectors.joining(","));
-        final Path directory = Files.createTempDirectory("synod-bench");
+        require(members >= 1 && backlog >= 2 && samples >= 1 && rounds >= 1 && idleSeconds >= 1,
+            "--members, --samples, --rounds and --idle-seconds must be >= 1, --backlog >= 2");
+        final ClusterSetup setup = new ClusterSetup(
+            members, Cluster.findPorts(members), Files.createTempDirectory("synod-bench"), false,
+            ClusterOptions.TUNED_MTU_LENGTH, FailOver.DEFAULT, Profile.DEFAULT.settings());
         final List<SynodNode> nodes = new ArrayList<>();
-        try (SynodClient client = SynodClient.builder(addresses).connect())
+        try (SynodClient client = SynodContender.newClient(setup))
         {
-            for (int id = 0; id < members; id++)
+            IntStream.range(0, members).forEach(id -> nodes.add(SynodContender.launch(setup, id, null)));
+            for (int i = 1; i < backlog; i++)
             {
-                nodes.add(SynodNode.builder(id, addresses, directory.resolve("member" + id))
-                    .durability(Durability.WRITTEN).start());
+                final Future<?> unused = nodes.get(0).append(new byte[PAYLOAD]);
             }
-            final long last = ReadCosts.fill(nodes.get(0), backlog);
-            final PrintWriter out = spec.commandLine().getOut();
-            out.println("| Reader | Idle CPU, percent | Append to handler, us | Commands/s | Bytes per command |");
-            out.println("|---|---|---|---|---|");
-            measure("node", new ReadCosts(nodes.get(0), nodes.get(0)), last, out);
-            measure("client", new ReadCosts(nodes.get(0), client), last, out);
-            out.println("\n" + Report.machine() + ". `" + Report.command(spec) + "`");
-            out.flush();
+            say("%s",
+                header("Reader", "Idle CPU, percent", "Append to handler, us", "Commands/s", "Bytes per command"));
+            measure("node", nodes.get(0), nodes.get(0));
+            measure("client", nodes.get(0), client);
+            say("%nMedians of %d rounds; %s. `%s`", rounds, machine(), command());
         }
         finally
         {
             CloseHelper.closeAll(nodes);
-            IoUtil.delete(directory.toFile(), true);
+            IoUtil.delete(setup.directory().toFile(), true);
         }
-        return 0;
     }
 
-    private void measure(final String side, final ReadCosts costs, final long last, final PrintWriter out)
-        throws Exception
+    private void measure(final String side, final OrderedLog writer, final OrderedLog reader) throws Exception
     {
-        final Map<Way, List<Rate>> rates = new EnumMap<>(Way.class);
-        final Map<Way, List<Long>> latencies = new EnumMap<>(Way.class);
-        // The ways alternate, so that a slow period of the machine affects all of them.
+        final List<ReadProbe> probes = new ArrayList<>();
+        // The ways alternate, so that a slow period of the machine affects all of them. Round 0 is the warm-up.
         for (int round = 0; round <= rounds; round++)
         {
-            for (final Way way : Way.values())
+            for (final ReadProbe.Way way : ReadProbe.Way.values())
             {
-                rates.computeIfAbsent(way, key -> new ArrayList<>()).add(costs.rate(way, last));
-                latencies.computeIfAbsent(way, key -> new ArrayList<>()).add(costs.medianLatencyNs(way, samples));
+                final ReadProbe probe = new ReadProbe(way, writer);
+                probe.run(reader, samples, round == rounds ? idleSeconds : 0);
+                probes.addAll(round == 0 ? List.of() : List.of(probe));
             }
         }
-        for (final Way way : Way.values())
+        for (final ReadProbe.Way way : ReadProbe.Way.values())
         {
-            final String idle = way == Way.SPINNING_POLL ? "100" :
-                String.format(Locale.ROOT, "%.2f", PERCENT * costs.idleShare(way, Duration.ofSeconds(idleSeconds)));
-            final Rate rate = median(rates.get(way), Comparator.comparingDouble(Rate::commandsPerSecond));
-            out.printf(Locale.ROOT, "| %s, %s | %s | %,.0f | %,.0f | %.2f |%n",
-                side, way.name().toLowerCase(Locale.ROOT).replace('_', ' '), idle,
-                median(latencies.get(way), Comparator.naturalOrder()) / NANOS_PER_MICRO,
-                rate.commandsPerSecond(), rate.bytesPerCommand());
+            final List<ReadProbe> its = probes.stream().filter(probe -> probe.way == way).toList();
+            say("| %s, %s | %.2f | %,.0f | %,.0f | %.2f |", side, way.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                100 * its.get(rounds - 1).idleShare, Metric.median(its, probe -> probe.latencyNs) / 1e3,
+                Metric.median(its, probe -> probe.rate), Metric.median(its, probe -> probe.bytesPerCommand));
         }
-    }
-
-    /** Leaves out the warm-up round. */
-    private <T> T median(final List<T> results, final Comparator<T> order)
-    {
-        return results.stream().skip(1).sorted(order).toList().get(rounds / 2);
     }
 }

@@ -1,71 +1,170 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.PrintWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
+import java.util.Queue;
 
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
-/** The base of the commands that run a list of loads on clusters and report the results. */
-abstract class LoadCommand implements Callable<Integer>
+import io.synod.bench.load.RunFailure;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.Contender;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
+
+/**
+ * A command that runs all contenders under all its loads. They alternate in rounds (A B A B), so that a noisy period
+ * affects all of them.
+ */
+abstract class LoadCommand extends Scenario
 {
-    @Spec
-    private CommandSpec spec;
+    private static final int KILLS = 5;
 
     @Mixin
-    private BenchOptions options;
+    BenchOptions options = new BenchOptions();
 
-    /** The loads, in the order of the table. */
-    abstract List<Case> cases(BenchOptions of);
+    /** What has been measured so far. */
+    Results results;
+    private Report report;
+    private int runs;
+
+    /** The loads, in the order of the table's rows. */
+    abstract List<Case> cases();
 
     /** The systems, in the order of the table's columns. */
-    List<String> contenders(final BenchOptions of)
+    List<String> contenders()
     {
-        return of.contenders();
+        return options.contenders();
     }
 
-    /** Leaders to kill in one failover run. */
-    int kills(final BenchOptions of)
+    /** The number of leaders that a failover load kills. */
+    int kills()
     {
-        return FailOverCommand.KILLS;
-    }
-
-    final void warn(final String text)
-    {
-        spec.commandLine().getErr().println(text);
+        return KILLS;
     }
 
     @Override
-    public final Integer call()
+    final void run() throws Exception
     {
         options.check();
-        final List<Case> cases = cases(options);
-        final PrintWriter screen = spec.commandLine().getOut();
-        final Comparison comparison = new Comparison(options, contenders(options), screen);
-        final Report report = new Report(options, Report.command(spec), comparison, cases);
+        results = new Results(contenders(), cases(), new ArrayList<>());
+        final List<Contender> contenders = results.contenders().stream().map(options.classPaths()::load).toList();
+        report = new Report(options, command(), contenders, results);
         try
         {
-            // Saved after each measurement, so that even a run that is killed leaves what it has measured.
-            comparison.run(cases, options.rounds(), kills(options), report::writeTables);
+            for (int round = 1; round <= options.rounds; round++)
+            {
+                for (final List<Case> group : byCluster(results.cases()))
+                {
+                    for (final Contender contender : contenders)
+                    {
+                        measure(contender, group, round);
+                    }
+                }
+            }
         }
         finally
         {
-            if (!comparison.results().isEmpty())
+            if (!results.all().isEmpty())
             {
-                screen.println();
-                screen.println(report.writeTables());
+                print("\n" + report.writeTables());
                 report.writePlots();
-                screen.println("written to " + options.out());
+                print("written to " + options.out());
             }
         }
-        if (comparison.results().isEmpty())
+        if (results.all().isEmpty())
         {
-            warn("nothing was measured");
-            return 1;
+            spec.commandLine().getErr().println("nothing was measured");
+            exitCode = 1;
         }
-        return 0;
+    }
+
+    /** Groups consecutive cases that can share a cluster. */
+    static List<List<Case>> byCluster(final List<Case> cases)
+    {
+        final List<List<Case>> groups = new ArrayList<>();
+        for (int i = 0; i < cases.size(); i++)
+        {
+            if (i == 0 || !cases.get(i).canFollow(cases.get(i - 1)))
+            {
+                groups.add(new ArrayList<>());
+            }
+            groups.get(groups.size() - 1).add(cases.get(i));
+        }
+        return groups;
+    }
+
+    /**
+     * Runs cases on one cluster. If a case fails or loses commands, the rest get a new cluster. A failed case leaves a
+     * gap in the table, and its logs on disk.
+     */
+    private void measure(final Contender contender, final List<Case> group, final int round) throws Exception
+    {
+        final Deque<Case> left = new ArrayDeque<>(group.stream().filter(each -> each.suits(contender)).toList());
+        while (!left.isEmpty())
+        {
+            final Case first = left.element();
+            final ClusterSetup setup = new ClusterSetup(
+                options.members, Cluster.findPorts(options.members + options.clients),
+                options.out().resolve("run-" + ++runs), first.isForced(), first.mtuLength(),
+                first.failOver(), settings(contender.name(), first.profile()));
+            try
+            {
+                Cluster.run(contender, setup, options.jvmOptions(first.profile()), options.classPaths(),
+                    cluster -> measure(cluster, left, round));
+            }
+            catch (final RunFailure failure)
+            {
+                final String line = "round " + round + " " + contender.name() + " " + left.remove().describe() + ": " +
+                    failure.getMessage();
+                report.failures.add(line);
+                print(line);
+            }
+        }
+    }
+
+    /** Removes each case from the queue once it has a result. */
+    private void measure(final Cluster cluster, final Queue<Case> left, final int round) throws IOException
+    {
+        final ClusterRun run =
+            new ClusterRun(cluster, options.clients, Duration.ofSeconds(options.warmUpLimitSeconds), kills());
+        Result result;
+        do
+        {
+            result = run.measure(left.element(), round);
+            left.remove();
+            results.all().add(result);
+            print(result.describe());
+            // Saved after each measurement, so that even a run that is killed leaves what it has measured.
+            report.writeTables();
+        }
+        while (!left.isEmpty() && result.clients().neverAcked() == 0);
+    }
+
+    private Map<String, String> settings(final String contender, final Profile profile) throws IOException
+    {
+        final Map<String, String> settings =
+            new LinkedHashMap<>(BenchOptions.isSynod(contender) ? profile.settings() : Map.of());
+        if (profile.hasCredentials())
+        {
+            // Throwaway credentials, the same for all rounds.
+            final Path file = Files.createDirectories(options.out()).resolve("bench.keys");
+            if (!Files.exists(file))
+            {
+                KeyFile.write(file, Keys.create());
+            }
+            settings.put("keys", file.toString());
+        }
+        settings.putAll(options.settingsOf(contender));
+        return settings;
     }
 }

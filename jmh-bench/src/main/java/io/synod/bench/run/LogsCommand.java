@@ -1,38 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import io.synod.NamedLogs;
 import io.synod.bench.pause.CpuTime;
-import io.synod.protocol.ConfigException;
+import io.synod.bench.synod.SynodContender;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.ClusterSetup.FailOver;
 
-/** What many named logs cost and achieve. Members are processes with default options; this process is the client. */
+import static io.synod.bench.run.Text.header;
+import static io.synod.bench.run.Text.row;
+
+/** Measures many named logs. The members are processes with the default options, and this process is the client. */
 @Command(
     name = "logs",
-    mixinStandardHelpOptions = true,
     description = "Measures a cluster with many named logs, with the default options (fsync) at an Ethernet MTU. " +
         "Needs Linux.")
-final class LogsCommand implements Callable<Integer>
+final class LogsCommand extends Scenario
 {
+    /** Leaves space for the few other logs that the sections create. */
+    private static final int MAX_COUNT = NamedLogs.MAX_LOGS - 100;
+
     /** The first four share a cluster. */
     enum Section
     {
@@ -45,150 +43,82 @@ final class LogsCommand implements Callable<Integer>
         }
     }
 
-    @Spec
-    private CommandSpec spec;
+    @Mixin
+    private RunOptions options;
 
     @Option(
-        names = "--sections",
-        split = ",",
-        paramLabel = "NAME",
+        names = "--sections", split = ",", paramLabel = "NAME",
         description = "What to measure: ${COMPLETION-CANDIDATES} (default: all).")
     private List<Section> sections = List.of(Section.values());
 
-    @Option(
-        names = "--logs",
-        split = ",",
-        defaultValue = "1000",
-        description = "Numbers of logs for create, idle, kill and restart (default: ${DEFAULT-VALUE}).")
-    private List<Integer> counts;
+    @Option(names = "--logs", split = ",", description = "Numbers of logs for the first four sections (default: 1000).")
+    private List<Integer> counts = List.of(1000);
 
-    @Option(names = "--seconds", defaultValue = "10", description = "Measured seconds (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+    @Option(names = "--seconds", description = "Measured seconds (default: ${DEFAULT-VALUE}).")
+    private int seconds = 10;
 
     @Option(
-        names = "--warm-up",
-        paramLabel = "SECONDS",
-        defaultValue = "20",
+        names = "--warm-up", paramLabel = "SECONDS",
         description = "Time for the JIT before a cluster's first measurement (default: ${DEFAULT-VALUE}).")
-    private int warmUpSeconds;
-
-    @Option(names = "--set", paramLabel = "NAME=VALUE", description = "Sets an option on the members.")
-    private Map<String, String> settings = new LinkedHashMap<>();
-
-    @Option(names = "--jvm", paramLabel = "OPTION", description = "A JVM option for the members.")
-    private List<String> jvmOptions = List.of();
+    private int warmUpSeconds = 20;
 
     @Option(
-        names = "--scripts",
-        split = ",",
-        paramLabel = "FILE",
-        defaultValue = "${sys:synod.bench.tool:-./synod}",
+        names = "--scripts", split = ",", paramLabel = "FILE", defaultValue = "${sys:synod.bench.tool:-./synod}",
         description = "The synod scripts that the section startup compares (default: this one).")
     private List<Path> scripts;
 
-    @Option(
-        names = "--out",
-        paramLabel = "DIR",
-        description = "Directory for the results and journals (default: a timestamped directory in bench-results/).")
-    private Path out = Path.of("bench-results",
-        LocalDateTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")));
-
-    private final StringBuilder table = new StringBuilder("| Measurement | Result |\n|---|---|\n");
     private int clusters;
 
     @Override
-    public Integer call() throws Exception
+    void run() throws Exception
     {
-        if (seconds < 1 || warmUpSeconds < 0 || counts.stream().anyMatch(n -> n < 1 || n > NamedLogs.MAX_LOGS - 100))
+        requirePositive("--seconds", seconds);
+        requireRange("--warm-up", warmUpSeconds, 0, Integer.MAX_VALUE);
+        counts.forEach(count -> requireRange("--logs", count, 1, MAX_COUNT));
+        require(CpuTime.isAvailable(), "this benchmark reads /proc, so it needs Linux");
+        save(header("Measurement", "Result"));
+        reportFile = options.out().resolve("logs.txt");
+        final Duration warmUp = Duration.ofSeconds(warmUpSeconds);
+        final Duration time = Duration.ofSeconds(seconds);
+        for (final int count : counts)
         {
-            throw new ConfigException("--seconds must be >= 1, --warm-up >= 0, and --logs from 1 to " +
-                (NamedLogs.MAX_LOGS - 100));
+            onCluster(sections.stream().anyMatch(section -> section.compareTo(Section.RESTART) <= 0), 3,
+                cluster -> new ManyLogs(cluster, count, this::report).measure(sections, warmUp, time));
         }
-        if (!CpuTime.isAvailable())
-        {
-            throw new ConfigException("this benchmark reads /proc, so it needs Linux");
-        }
-        if (sections.stream().anyMatch(section -> section.compareTo(Section.RESTART) <= 0))
-        {
-            for (final int count : counts)
-            {
-                measureMany(count);
-            }
-        }
-        final BusyLogs busy = new BusyLogs(Duration.ofSeconds(warmUpSeconds), Duration.ofSeconds(seconds), this::row);
-        if (sections.contains(Section.RATE))
-        {
-            onCluster(3, busy::measureRates);
-        }
-        if (sections.contains(Section.CPU))
-        {
-            onCluster(3, busy::measureCpu);
-            onCluster(6, busy::measureCpu);
-        }
-        if (sections.contains(Section.CONSUMER))
-        {
-            onCluster(3, cluster -> KilledConsumer.measure(cluster, this::row));
-        }
+        final BusyLogs busy = new BusyLogs(warmUp, time, this::report);
+        onCluster(sections.contains(Section.RATE), 3, busy::measureRates);
+        onCluster(sections.contains(Section.CPU), 3, busy::measureCpu);
+        onCluster(sections.contains(Section.CPU), 6, busy::measureCpu);
+        onCluster(sections.contains(Section.CONSUMER), 3, cluster -> KilledConsumer.measure(cluster, this::report));
         if (sections.contains(Section.STARTUP))
         {
-            final Path directory = out.toAbsolutePath().resolve("run-" + ++clusters);
-            new Startup(scripts, directory, this::row).measure();
-            IoUtil.delete(directory.toFile(), false);
+            new Startup(scripts, options.out().resolve("run-" + ++clusters), this::report).measure();
         }
-        spec.commandLine().getOut().println("written to " + out.resolve("logs.txt"));
-        return 0;
+        print("written to " + reportFile);
     }
 
-    private void measureMany(final int count) throws Exception
+    private void onCluster(final boolean isWanted, final int members, final Cluster.Measurement measurement)
+        throws Exception
     {
-        onCluster(3, cluster ->
+        if (isWanted)
         {
-            final ManyLogs many = new ManyLogs(cluster, count, this::row);
-            many.create(sections.contains(Section.CREATE));
-            if (sections.contains(Section.IDLE))
+            final Map<String, String> settings = new LinkedHashMap<>(Profile.DEFAULT.settings());
+            settings.putAll(Map.of("namedLogs", "true", SynodContender.HTTP, "true"));
+            settings.putAll(options.overrides);
+            final ClusterSetup setup = new ClusterSetup(members, Cluster.findPorts(members),
+                options.out().resolve("run-" + ++clusters), true, Profile.ETHERNET_MTU_LENGTH, FailOver.DEFAULT,
+                settings);
+            Cluster.run(new SynodContender(), setup, options.plainJvmOptions(), options.classPaths(), cluster ->
             {
-                many.measureIdle(Duration.ofSeconds(warmUpSeconds), Duration.ofSeconds(seconds));
-            }
-            if (sections.contains(Section.KILL))
-            {
-                many.measureKill(Duration.ofSeconds(warmUpSeconds));
-            }
-            if (sections.contains(Section.RESTART))
-            {
-                many.measureRestart();
-            }
-        });
+                cluster.awaitLeader();
+                measurement.run(cluster);
+            });
+        }
     }
 
-    private interface Measurement
+    private void report(final String measurement, final String result)
     {
-        void run(LogsCluster cluster) throws Exception;
-    }
-
-    /** A cluster that fails leaves its files. */
-    private void onCluster(final int members, final Measurement measurement) throws Exception
-    {
-        final Path directory = out.toAbsolutePath().resolve("run-" + ++clusters);
-        try (LogsCluster cluster = new LogsCluster(members, directory, settings, jvmOptions))
-        {
-            cluster.start();
-            measurement.run(cluster);
-        }
-        IoUtil.delete(directory.toFile(), false);
-    }
-
-    private void row(final String measurement, final String result)
-    {
-        spec.commandLine().getOut().println(measurement + ": " + result);
-        spec.commandLine().getOut().flush();
-        table.append("| ").append(measurement).append(" | ").append(result).append(" |\n");
-        try
-        {
-            Files.writeString(out.resolve("logs.txt"), table);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        print(measurement + ": " + result);
+        save(row(measurement, result));
     }
 }

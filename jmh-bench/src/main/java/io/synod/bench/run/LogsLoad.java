@@ -16,6 +16,7 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.OrderedLog;
+import io.synod.bench.load.RunFailure;
 
 /** One thread that keeps a number of commands in flight on each of several logs, independently of the others. */
 final class LogsLoad implements AutoCloseable
@@ -26,7 +27,7 @@ final class LogsLoad implements AutoCloseable
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long PACED_NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    private final UnsafeBuffer command = new UnsafeBuffer(new byte[CompareCommand.SHORT]);
+    private final UnsafeBuffer command = new UnsafeBuffer(new byte[Scenario.PAYLOAD]);
     private final List<Writer> writers = new ArrayList<>();
     private final int windowEach;
     private IdleStrategy idle = new SleepingIdleStrategy(NAP_NS);

@@ -2,22 +2,18 @@
 package io.synod.bench.run;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-import io.synod.LogOptions;
-import io.synod.testkit.JavaProcess;
+import io.synod.bench.load.Child;
 
-import static io.synod.bench.run.LogsCluster.await;
-import static io.synod.bench.run.LogsCluster.format;
+import static io.synod.bench.run.LogsClient.await;
+import static io.synod.bench.run.Text.format;
+import static io.synod.bench.run.Text.secondsSince;
 
 /** Measures a cluster with many logs, of which few or none are busy. */
 final class ManyLogs
@@ -27,18 +23,19 @@ final class ManyLogs
     private static final int BALANCE_S = 30;
     private static final int BALANCE_STEP_S = 5;
     private static final double EVEN = 0.1;
-    private static final double KIB_PER_MIB = 1024;
 
-    private final LogsCluster cluster;
+    private final Cluster cluster;
+    private final LogsClient logs;
     private final int count;
     private final BiConsumer<String, String> rows;
     private List<String> names;
     private Use before;
 
-    ManyLogs(final LogsCluster cluster, final int count, final BiConsumer<String, String> rows)
+    ManyLogs(final Cluster cluster, final int count, final BiConsumer<String, String> rows)
     {
         this.cluster = cluster;
         this.count = count;
+        logs = new LogsClient(cluster);
         this.rows = (measurement, result) -> rows.accept(format("%,d logs, %s", count, measurement), result);
     }
 
@@ -47,12 +44,30 @@ final class ManyLogs
     {
     }
 
-    void create(final boolean isReported) throws InterruptedException, IOException
+    void measure(final List<LogsCommand.Section> sections, final Duration warmUp, final Duration time)
+        throws InterruptedException, IOException
     {
-        cluster.create("first", 1, LogOptions.defaults());
+        create(sections.contains(LogsCommand.Section.CREATE));
+        if (sections.contains(LogsCommand.Section.IDLE))
+        {
+            measureIdle(warmUp, time);
+        }
+        if (sections.contains(LogsCommand.Section.KILL))
+        {
+            measureKill(warmUp);
+        }
+        if (sections.contains(LogsCommand.Section.RESTART))
+        {
+            measureRestart();
+        }
+    }
+
+    private void create(final boolean isReported) throws InterruptedException, IOException
+    {
+        logs.create("first", 1);
         before = use();
         final long startNs = System.nanoTime();
-        names = cluster.create("log", count, LogOptions.defaults());
+        names = logs.create("log", count);
         if (!isReported)
         {
             return;
@@ -62,7 +77,7 @@ final class ManyLogs
         for (int index = 0; index < SINGLES; index++)
         {
             final long singleNs = System.nanoTime();
-            cluster.create("single" + index + "-", 1, LogOptions.defaults());
+            logs.create("single" + index + "-", 1);
             ms[index] = 1000 * secondsSince(singleNs);
             await(cluster.client().logs().drop("single" + index + "-0"));
         }
@@ -71,10 +86,10 @@ final class ManyLogs
             format("median %.0f ms, slowest of %d %.0f ms", ms[SINGLES / 2], SINGLES, ms[SINGLES - 1]));
     }
 
-    void measureIdle(final Duration settling, final Duration time) throws InterruptedException, IOException
+    private void measureIdle(final Duration settling, final Duration time) throws InterruptedException, IOException
     {
         cluster.closeClient();
-        final List<Child> members = cluster.processes().members();
+        final List<Child> members = cluster.members;
         members.get(0).letRun(settling);
         final long[] beforeNs = members.stream().mapToLong(BusyLogs::cpuNs).toArray();
         members.get(0).letRun(time);
@@ -89,19 +104,19 @@ final class ManyLogs
         rows.accept("idle: threads", format("%d; with one log %d", after.threads, before.threads));
     }
 
-    void measureKill(final Duration warmUp) throws InterruptedException, IOException
+    private void measureKill(final Duration warmUp) throws InterruptedException, IOException
     {
         final int victim;
-        try (LogsLoad load = cluster.load(names.subList(0, Math.min(BUSY, count)), 1))
+        try (LogsLoad load = logs.load(names.subList(0, Math.min(BUSY, count)), 1))
         {
             load.run(warmUp);
-            await(cluster.appendToAll(names));
+            await(logs.appendToAll(names));
             load.run(Duration.ofSeconds(3));
             victim = load.leaders().findFirst().orElseThrow();
             final long killedNs = System.nanoTime();
-            cluster.processes().members().get(victim).kill();
+            cluster.members.get(victim).kill();
             final CompletableFuture<Double> all = CompletableFuture.completedFuture(names)
-                .thenComposeAsync(cluster::appendToAll).thenApply(done -> secondsSince(killedNs));
+                .thenComposeAsync(logs::appendToAll).thenApply(done -> secondsSince(killedNs));
             load.runUntilAllRespond();
             rows.accept("member killed: " + BUSY + " busy logs commit again", format("%.2f s", secondsSince(killedNs)));
             rows.accept("member killed: all logs commit again", format("%.2f s", await(all)));
@@ -110,69 +125,52 @@ final class ManyLogs
         // A client that is connected to every log would keep them awake.
         cluster.closeClient();
         final long returnedNs = System.nanoTime();
-        final Child returned = cluster.processes().startAgain(victim);
-        returned.await("RUNNING", Processes.START_LIMIT);
-        cluster.awaitReady(victim);
+        final Child returned = cluster.launcher.start(victim);
+        returned.awaitRunning();
+        returned.letRunUntil("member " + victim + " is ready", LogsClient.LIMIT, Duration.ofMillis(100),
+            () -> Cluster.isReady(cluster.setup.port(victim) + 1));
         rows.accept("member restarted: all its replicas have caught up", format("%.1f s", secondsSince(returnedNs)));
         int[] leaders;
         do
         {
             returned.letRun(Duration.ofSeconds(BALANCE_STEP_S));
-            leaders = cluster.leaders(names);
+            leaders = logs.leaders(names);
         }
         while (!isEven(leaders) && secondsSince(returnedNs) < BALANCE_S);
         rows.accept("member returned: leaders per member",
             format("%s after %.0f s", Arrays.toString(leaders), secondsSince(returnedNs)));
     }
 
-    static boolean isEven(final int[] leaders)
+    private static boolean isEven(final int[] leaders)
     {
         final double mean = IntStream.of(leaders).average().orElse(0);
         return IntStream.of(leaders).allMatch(each -> Math.abs(each - mean) < Math.max(1, EVEN * mean));
     }
 
-    void measureRestart() throws InterruptedException
+    private void measureRestart() throws InterruptedException
     {
         cluster.closeClient();
-        cluster.processes().members().forEach(Child::kill);
+        cluster.members.forEach(Child::kill);
         final long startNs = System.nanoTime();
-        IntStream.range(0, cluster.size()).mapToObj(cluster.processes()::startAgain).toList()
-            .forEach(member -> member.await("RUNNING", Processes.START_LIMIT));
-        cluster.client();
-        await(cluster.appendToAll(names));
+        cluster.launcher.startAll();
+        cluster.members.forEach(Child::awaitRunning);
+        await(logs.appendToAll(names));
         rows.accept("all members killed and restarted: all logs commit again", format("%.1f s", secondsSince(startNs)));
     }
 
     private Use use() throws IOException, InterruptedException
     {
-        Use most = new Use(0, 0, 0, 0);
-        for (int id = 0; id < cluster.size(); id++)
-        {
-            final long pid = cluster.processes().members().get(id).process().pid();
-            final String status = Files.readString(Path.of("/proc", Long.toString(pid), "status"));
-            // Files may be sparse, and Java does not report their allocated blocks.
-            final String disk = JavaProcess.outputOf(new ProcessBuilder("du", "-sk", cluster.directoryOf(id) + ""));
-            most = new Use(
-                Math.max(most.residentMib, number("VmRSS:", status) / KIB_PER_MIB),
-                Math.max(most.anonymousMib, number("RssAnon:", status) / KIB_PER_MIB),
-                Math.max(most.diskMib, number("", disk) / KIB_PER_MIB),
-                Math.max(most.threads, number("Threads:", status)));
-        }
-        return most;
+        return new Use(
+            highest("VmRSS") / 1024.0, highest("RssAnon") / 1024.0, cluster.diskMebibytes(), highest("Threads"));
     }
 
-    static long number(final String label, final String text)
+    private long highest(final String statusField) throws IOException
     {
-        final Matcher found = Pattern.compile("(?m)^" + label + "\\s*(\\d+)").matcher(text);
-        if (!found.find())
+        long highest = 0;
+        for (final Child member : cluster.members)
         {
-            throw new RunFailure("no number '" + label + "' in: " + text);
+            highest = Math.max(highest, member.status(statusField));
         }
-        return Long.parseLong(found.group(1));
-    }
-
-    private static double secondsSince(final long startNs)
-    {
-        return (System.nanoTime() - startNs) / 1e9;
+        return highest;
     }
 }

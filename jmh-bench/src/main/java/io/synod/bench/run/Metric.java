@@ -2,11 +2,13 @@
 package io.synod.bench.run;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
 import io.synod.bench.load.Load;
 
-/** A figure of a result that contenders are compared by. */
+import static io.synod.bench.run.Text.format;
+
+/** A figure of a result, by which contenders are compared. */
 enum Metric
 {
     P50("p50, us", "%,.1f"),
@@ -17,16 +19,17 @@ enum Metric
     RECOVERY("median, ms", "%,.1f"),
     WORST_RECOVERY("worst, ms", "%,.1f");
 
-    private final String title;
-    private final String format;
+    final String title;
+    private final String pattern;
 
-    Metric(final String title, final String format)
+    Metric(final String title, final String pattern)
     {
         this.title = title;
-        this.format = format;
+        this.pattern = pattern;
     }
 
-    static List<Metric> of(final Load load)
+    /** The metrics that matter for a load, the most important first. */
+    static List<Metric> forLoad(final Load load)
     {
         return switch (load.kind())
         {
@@ -36,7 +39,7 @@ enum Metric
         };
     }
 
-    private double of(final Result result)
+    double of(final Result result)
     {
         return switch (this)
         {
@@ -50,35 +53,15 @@ enum Metric
         };
     }
 
-    String title()
+    String toText(final double number)
     {
-        return title;
+        return Double.isNaN(number) ? "none" : format(pattern, number);
     }
 
-    String format(final double number)
+    /** Returns NaN if there are no samples. */
+    static <T> double median(final List<T> samples, final ToDoubleFunction<T> figure)
     {
-        return Double.isNaN(number) ? "none" : String.format(Locale.ROOT, format, number);
-    }
-
-    /** Ascending. */
-    double[] sorted(final List<Result> results)
-    {
-        return results.stream().mapToDouble(this::of).sorted().toArray();
-    }
-
-    double median(final List<Result> results)
-    {
-        return medianOfSorted(sorted(results));
-    }
-
-    /** Not a number if there are none. */
-    static double medianOfSorted(final double[] sorted)
-    {
-        if (sorted.length == 0)
-        {
-            return Double.NaN;
-        }
-        final int half = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
+        final double[] sorted = samples.stream().mapToDouble(figure).sorted().toArray();
+        return sorted.length == 0 ? Double.NaN : (sorted[sorted.length / 2] + sorted[(sorted.length - 1) / 2]) / 2;
     }
 }

@@ -8,11 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.synod.bench.load.Child;
 import io.synod.bench.network.Rig;
 import io.synod.bench.network.RigWriter.Interval;
 import io.synod.bench.network.Shape;
 import io.synod.bench.network.TcpFlow;
 import io.synod.bench.network.Traffic;
+
+import static io.synod.bench.run.Text.secondsSince;
 
 /** The measurements of {@code synod bench network} and their targets. They share one warm cluster where they can. */
 final class NetworkCases implements AutoCloseable
@@ -30,7 +33,7 @@ final class NetworkCases implements AutoCloseable
     private static final int FAILOVERS = 3;
 
     private final NetworkOptions options;
-    private final RigProcesses processes;
+    private final RigHosts hosts;
     private final Rig rig;
     /** MB/s of the saturating loads so far, to which later targets refer. */
     private final Map<Saturation, Double> rates = new HashMap<>();
@@ -41,11 +44,11 @@ final class NetworkCases implements AutoCloseable
     {
     }
 
-    NetworkCases(final NetworkOptions options, final RigProcesses processes)
+    NetworkCases(final NetworkOptions options, final RigHosts hosts)
     {
         this.options = options;
-        this.processes = processes;
-        rig = processes.rig();
+        this.hosts = hosts;
+        rig = hosts.rig;
     }
 
     /** Saturates the cluster. Elections and link bytes count from the first command until all members have the last. */
@@ -57,11 +60,11 @@ final class NetworkCases implements AutoCloseable
         client.write(length, inFlight(shape, length), 0);
         client.letRun(options.rampSeconds);
         final long cpuNs = cpuNs();
-        final long relayCpuNs = rig.relayCpuTime().toNanos();
+        final long relayCpuNs = rig.relayCpuNs();
         final Interval interval = client.measure(options.seconds);
         final double cpuShare = (double)(cpuNs() - cpuNs) / interval.durationNs();
-        final double relayShare = (double)(rig.relayCpuTime().toNanos() - relayCpuNs) / interval.durationNs();
-        cluster.saveMetrics(processes.newPath((shape + " " + length).replaceAll("\\W+", "-")));
+        final double relayShare = (double)(rig.relayCpuNs() - relayCpuNs) / interval.durationNs();
+        cluster.saveMetrics(hosts.newPath((shape + " " + length).replaceAll("\\W+", "-")));
         client.finish();
         cluster.awaitReplicated();
         final Traffic traffic = rig.traffic().since(before);
@@ -124,10 +127,10 @@ final class NetworkCases implements AutoCloseable
         try (Child receiver = startTcp(1, "receive"); Child sender = startTcp(0, "send"))
         {
             sender.letRun(Duration.ofSeconds(options.rampSeconds));
-            final long received = RigProcesses.askNumber(receiver, "");
+            final long received = receiver.askNumber("");
             final Traffic before = rig.traffic();
             final long durationNs = client.measure(options.seconds).durationNs();
-            megabits = (RigProcesses.askNumber(receiver, "") - received) * 8e3 / durationNs;
+            megabits = (receiver.askNumber("") - received) * 8e3 / durationNs;
             offeredMegabits = rig.traffic().since(before).bytesTo(1) * 8e3 / durationNs;
         }
         final Figures figures = new Figures()
@@ -142,8 +145,8 @@ final class NetworkCases implements AutoCloseable
     private Child startTcp(final int host, final String role)
     {
         final Child end =
-            processes.start(host, "tcp-" + role, options.classPath(), TcpFlow.class, List.of(role, Rig.address(1)));
-        RigProcesses.awaitRunning(end);
+            hosts.start(host, "tcp-" + role, options.classPath(), TcpFlow.class, List.of(role, Rig.address(1)));
+        end.awaitRunning();
         return end;
     }
 
@@ -152,9 +155,9 @@ final class NetworkCases implements AutoCloseable
     {
         rig.shape(shape);
         rig.useTcp(algorithm);
-        try (RigEtcd etcd = new RigEtcd(processes))
+        try (RigEtcd etcd = new RigEtcd(hosts))
         {
-            final RigClient writer = etcd.start(new ClassPaths(options.contenders).of("etcd"));
+            final RigClient writer = etcd.start(options.classPaths().of("etcd"));
             writer.write(length, Math.min(ETCD_IN_FLIGHT, inFlight(shape, length)), 0);
             final int elections = etcd.elections();
             writer.letRun(options.rampSeconds + options.warmUpSeconds / 3);
@@ -196,7 +199,7 @@ final class NetworkCases implements AutoCloseable
     {
         prepare(Shape.CLEAR);
         final long first = cluster.ask(0, "decided");
-        cluster.stop(2);
+        cluster.launcher.stop(2);
         // The rate is limited so that the load does not overshoot much.
         client.write(KIB, KIB, 40_000);
         client.awaitMore(options.transferMegabytes * 1_000_000L / KIB);
@@ -214,7 +217,7 @@ final class NetworkCases implements AutoCloseable
             start(
                 Map.of("segmentLength", "4m", "retention.snapshotInterval", "8m", "retention.bytes", "0"),
                 options.transferMegabytes);
-            cluster.stop(2);
+            cluster.launcher.stop(2);
             client.write(KIB, KIB, 8_000);
             cluster.awaitAtLeast(0, "metric synod_first_sequence", 2);
             cluster.awaitAtLeast(1, "metric synod_first_sequence", 2);
@@ -233,12 +236,12 @@ final class NetworkCases implements AutoCloseable
     {
         rig.shape(distant());
         final Traffic before = rig.traffic();
-        cluster.restart(2);
+        cluster.launcher.start(2).awaitRunning();
         final long startNs = System.nanoTime();
         final double tenthSeconds = awaitSent(before, bytes / 10, startNs);
         final double halfSeconds = awaitSent(before, bytes / 2, startNs);
         cluster.awaitAtLeast(2, request, goal);
-        final double seconds = (System.nanoTime() - startNs) / 1e9;
+        final double seconds = secondsSince(startNs);
         return new Figures()
             .atLeast("%s MB/s", bytes / 1e6 / seconds, targetRate(KIB) / 2)
             .add("%s MB", bytes / 1e6)
@@ -251,10 +254,10 @@ final class NetworkCases implements AutoCloseable
     /** Returns the seconds from a start until this many bytes were sent to member 2. */
     private double awaitSent(final Traffic before, final long bytes, final long startNs)
     {
-        RigProcesses.await(
+        RigHosts.await(
             "member 2 gets " + bytes + " bytes", client.process(),
             () -> rig.traffic().since(before).bytesTo(2) >= bytes);
-        return (System.nanoTime() - startNs) / 1e9;
+        return secondsSince(startNs);
     }
 
     /** Kills the leader under a steady load. The client is then a round trip away from the new leader. */
@@ -267,11 +270,11 @@ final class NetworkCases implements AutoCloseable
             client.write(100, KIB, 200);
             client.awaitMore(400);
             client.mark();
-            cluster.kill(0);
+            cluster.launcher.kill(0);
             client.awaitMore(200);
             gapsMs[i] = client.mark().longestGapNs() / 1e6;
             client.finish();
-            cluster.restart(0);
+            cluster.launcher.start(0).awaitRunning();
             cluster.awaitAtLeast(0, "metric synod_caught_up", 1);
         }
         Arrays.sort(gapsMs);
@@ -325,7 +328,7 @@ final class NetworkCases implements AutoCloseable
 
     private long cpuNs()
     {
-        return cluster.cpuNs() + client.process().cpuTime().toNanos();
+        return cluster.launcher.members().stream().mapToLong(Child::cpuNs).sum() + client.process().cpuNs();
     }
 
     /** Provides an idle, warm cluster that member 0 leads, and shapes its links. */
@@ -350,9 +353,9 @@ final class NetworkCases implements AutoCloseable
     private void start(final Map<String, String> retention, final int snapshotMegabytes)
     {
         final Map<String, String> settings = new LinkedHashMap<>(retention);
-        settings.putAll(options.settings);
+        settings.putAll(options.overrides);
         rig.shape(Shape.CLEAR);
-        cluster = new RigCluster(processes, options.classPath(), settings, snapshotMegabytes);
+        cluster = new RigCluster(hosts, options.classPath(), settings, snapshotMegabytes);
         cluster.start();
         client = cluster.connect(Rig.NEAR);
     }

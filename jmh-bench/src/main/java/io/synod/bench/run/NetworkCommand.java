@@ -2,33 +2,28 @@
 package io.synod.bench.run;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
+import io.synod.bench.load.RunFailure;
 import io.synod.bench.network.Rig;
-import io.synod.bench.network.RigException;
 import io.synod.bench.network.Shape;
-import io.synod.protocol.ConfigException;
 
 /** Runs the selected {@link NetworkCases}, and prints a line as each one ends. */
 @Command(
-    name = "network", mixinStandardHelpOptions = true,
+    name = "network",
     description = "Measures three members over emulated links with delay, loss, bandwidth limits and NAT, and prints " +
     "each figure with its target. Needs root on Linux, cc and ip. Exits with 1 if a case could not be completed.")
-final class NetworkCommand implements Callable<Integer>
+final class NetworkCommand extends Scenario
 {
     /** In the order in which they run: cases that restart members or change the rig come last. */
     enum Kind
@@ -56,37 +51,27 @@ final class NetworkCommand implements Callable<Integer>
     @Mixin
     private NetworkOptions options;
 
-    @Spec
-    private CommandSpec spec;
-
     private NetworkCases cases;
-    private PrintWriter results;
     private int completed;
     private int missed;
     private int failed;
 
     @Override
-    public Integer call() throws IOException
+    void run() throws IOException
     {
         check();
-        final Path directory = options.out.toAbsolutePath();
-        RunDirectory.create(directory);
-        try (PrintWriter file = new PrintWriter(Files.newBufferedWriter(directory.resolve("network.txt")));
-            Rig rig = Rig.create(directory);
-            NetworkCases opened = new NetworkCases(options, new RigProcesses(rig, directory, options.jvmOptions)))
+        final Path directory = Files.createDirectories(Cluster.requireNew(options.out()));
+        reportFile = directory.resolve("network.txt");
+        try (Rig rig = Rig.create(directory);
+            NetworkCases opened = new NetworkCases(options, new RigHosts(rig, directory, options.jvm)))
         {
-            results = file;
             cases = opened;
-            print("synod bench " + String.join(" ", spec.root().commandLine().getParseResult().originalArgs()));
+            say("%s", command());
             EnumSet.copyOf(kinds).forEach(kind -> run(kind, rig));
-            print(completed + " cases completed, " + missed + " of them missed a target; " + failed +
-                " failed. Logs and metrics are in " + directory);
+            say("%d cases completed, %d of them missed a target; %d failed. Logs and metrics are in %s", completed,
+                missed, failed, directory);
         }
-        catch (final RigException ex)
-        {
-            throw new RunFailure(ex.getMessage());
-        }
-        return failed == 0 ? 0 : 1;
+        exitCode = failed == 0 ? 0 : 1;
     }
 
     private void check()
@@ -99,14 +84,9 @@ final class NetworkCommand implements Callable<Integer>
             case veth -> Stream.of("ethtool");
             default -> Stream.<String>empty();
         }).toList();
-        Rig.obstacle(programs).ifPresent(obstacle ->
-        {
-            throw new ConfigException(obstacle);
-        });
-        if (kinds.contains(Kind.etcd) && !Files.isDirectory(options.contenders.resolve("etcd/target/contender")))
-        {
-            throw new ConfigException("etcd needs its Java client: run ./mvnw -Pcontenders -DskipTests package");
-        }
+        Rig.obstacle(programs).ifPresent(obstacle -> require(false, obstacle));
+        require(!kinds.contains(Kind.etcd) || options.classPaths().isBuilt("etcd"),
+            "etcd needs its Java client: run ./mvnw -Pcontenders -DskipTests package");
     }
 
     private void run(final Kind kind, final Rig rig)
@@ -164,22 +144,13 @@ final class NetworkCommand implements Callable<Integer>
             final Figures figures = measurement.get();
             completed++;
             missed += figures.hasMissed() ? 1 : 0;
-            print(title + ": " + figures);
+            say("%s: %s", title, figures);
         }
         catch (final RunFailure ex)
         {
             failed++;
-            print(title + ": FAILED: " + ex.getMessage());
+            say("%s: FAILED: %s", title, ex.getMessage());
             cases.close();
-        }
-    }
-
-    private void print(final String line)
-    {
-        for (final PrintWriter out : List.of(spec.commandLine().getOut(), results))
-        {
-            out.println(line);
-            out.flush();
         }
     }
 }

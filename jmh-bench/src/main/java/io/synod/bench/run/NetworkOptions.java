@@ -4,19 +4,12 @@ package io.synod.bench.run;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 import picocli.CommandLine.Option;
 
-import io.synod.protocol.ConfigException;
-
 /** The options of {@code synod bench network}. */
-final class NetworkOptions
+final class NetworkOptions extends RunOptions
 {
     @Option(
         names = "--payload", split = ",", paramLabel = "BYTES", defaultValue = "100,1024,1000000",
@@ -71,57 +64,24 @@ final class NetworkOptions
     List<String> tcpAlgorithms;
 
     @Option(
-        names = "--set", paramLabel = "NAME=VALUE",
-        description = "Sets an option on Synod's members; transport.* and keys also apply to clients.")
-    Map<String, String> settings = new LinkedHashMap<>();
-
-    @Option(names = "--jvm", paramLabel = "OPTION", description = "JVM option for each member and client.")
-    List<String> jvmOptions = List.of();
-
-    @Option(
         names = "--build", paramLabel = "JAR",
         description = "The synod.jar of another build, from 0.0.3 on, for members and clients.")
     Path build;
 
-    @Option(
-        names = "--out", paramLabel = "DIR",
-        description = "Directory for results, logs and journals (default: a timestamped directory in bench-results/).")
-    Path out = Path.of(
-        "bench-results",
-        LocalDateTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss")));
-
-    @Option(
-        names = "--contenders", paramLabel = "DIR",
-        defaultValue = "${sys:synod.bench.contenders:-jmh-bench/contenders}", hidden = true)
-    Path contenders;
-
     void check()
     {
-        payloads.forEach(payload -> checkRange("--payload", payload, 8, 1 << 20));
-        roundTrips.forEach(roundTrip -> checkRange("--rtt", roundTrip, 0, 2000));
-        losses.forEach(loss -> checkRange("--loss", loss, 0, 50));
-        checkRange("--distance", distanceMs, 0, 2000);
-        checkRange("--seconds", seconds, 1, 3600);
-        checkRange("--ramp", rampSeconds, 0, 3600);
-        checkRange("--warm-up", warmUpSeconds, 0, 3600);
-        checkRange("--transfer", transferMegabytes, 1, 400);
-        checkRange("--window", window, 1, 32 * 1024);
-        if (!tcpAlgorithms.stream().allMatch(name -> name.matches("\\w+")))
-        {
-            throw new ConfigException("--tcp=" + String.join(",", tcpAlgorithms) + " must list names such as cubic");
-        }
-        if (build != null && !Files.isReadable(build))
-        {
-            throw new ConfigException("--build: cannot read " + build);
-        }
-    }
-
-    private static void checkRange(final String name, final Number value, final int min, final int max)
-    {
-        if (!(value.doubleValue() >= min && value.doubleValue() <= max))
-        {
-            throw new ConfigException(name + "=" + value + " must be in [" + min + ", " + max + "]");
-        }
+        payloads.forEach(payload -> Scenario.requireRange("--payload", payload, 8, 1 << 20));
+        roundTrips.forEach(roundTrip -> Scenario.requireRange("--rtt", roundTrip, 0, 2000));
+        losses.forEach(loss -> Scenario.requireRange("--loss", loss, 0, 50));
+        Scenario.requireRange("--distance", distanceMs, 0, 2000);
+        Scenario.requireRange("--seconds", seconds, 1, 3600);
+        Scenario.requireRange("--ramp", rampSeconds, 0, 3600);
+        Scenario.requireRange("--warm-up", warmUpSeconds, 0, 3600);
+        Scenario.requireRange("--transfer", transferMegabytes, 1, 400);
+        Scenario.requireRange("--window", window, 1, 32 * 1024);
+        Scenario.require(tcpAlgorithms.stream().allMatch(name -> name.matches("\\w+")),
+            "--tcp=" + String.join(",", tcpAlgorithms) + " must list names such as cubic");
+        Scenario.require(build == null || Files.isReadable(build), "--build: cannot read " + build);
     }
 
     String classPath()

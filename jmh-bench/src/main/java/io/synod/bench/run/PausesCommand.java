@@ -1,127 +1,117 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import io.synod.bench.load.Child;
+import io.synod.bench.load.ClientResult;
 import io.synod.bench.load.Load;
-import io.synod.bench.pause.GapLog;
-import io.synod.bench.pause.Safepoint;
-import io.synod.bench.pause.SafepointLog;
-import io.synod.bench.pause.Span;
 import io.synod.bench.system.ClusterSetup.FailOver;
-import io.synod.protocol.ConfigException;
 
-/** Lists the longest gaps between acknowledgements. */
+import static io.synod.bench.run.Text.format;
+import static io.synod.bench.run.Text.header;
+
 @Command(
-    name = "pauses", mixinStandardHelpOptions = true,
+    name = "pauses",
     description = "Lists the longest gaps between acknowledgements at a steady rate, with the JVM safepoints (such " +
-    "as garbage collections) of the members and the client in each gap. Synod only.")
-final class PausesCommand extends SynodCommand
+        "as garbage collections) of the members and the client in each gap. Synod only.")
+final class PausesCommand extends ClusterScenario
 {
-    private static final double NANOS_PER_MILLI = 1e6;
     private static final int SHOWN = 10;
-    private static final long MIN_SAFEPOINT_NS = 1_000_000L;
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
+    private static final long MIN_OVERLAP_NS = 1_000_000L;
+    private static final Pattern SAFEPOINT = Pattern.compile("\\[(\\d+)ns] Safepoint \"([^\"]+)\".* Total: *(\\d+) ns");
 
-    @Option(names = "--seconds", defaultValue = "600", description = "Measured seconds (default: ${DEFAULT-VALUE}).")
-    private int seconds;
+    @Option(names = "--seconds", description = "Measured seconds (default: ${DEFAULT-VALUE}).")
+    private int seconds = 600;
 
-    @Option(names = "--warm-up", defaultValue = "20",
-        description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
-    private int warmUpSeconds;
+    @Option(names = "--warm-up", description = "Warm-up time in seconds (default: ${DEFAULT-VALUE}).")
+    private int warmUpSeconds = 20;
 
-    @Option(names = "--rate", defaultValue = "20000", description = "Commands per second (default: ${DEFAULT-VALUE}).")
-    private double rate;
+    @Option(names = "--rate", description = "Commands per second (default: 20000).")
+    private double rate = 20_000;
 
-    @Option(names = "--payload", defaultValue = "100",
-        description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
-    private int payload;
+    @Option(names = "--payload", description = "Command size in bytes (default: ${DEFAULT-VALUE}).")
+    private int payload = PAYLOAD;
 
     @Option(
-        names = "--limit", defaultValue = "20", paramLabel = "MS",
+        names = "--limit", paramLabel = "MS",
         description = "Count pauses longer than this many milliseconds; at least 5 (default: ${DEFAULT-VALUE}).")
-    private int limitMs;
+    private int limitMs = 20;
 
-    @Override
-    Load load()
+    /** A gap or a safepoint, in {@link System#nanoTime}, which all processes of a machine share. */
+    record Pause(String cause, long fromNs, long toNs)
     {
-        if (limitMs * NANOS_PER_MILLI < GapLog.MIN_NS)
+        double millis()
         {
-            throw new ConfigException("--limit=" + limitMs + " must be >= " + GapLog.MIN_NS / NANOS_PER_MILLI +
-                " ms: shorter pauses are not recorded");
+            return (toNs - fromNs) / 1e6;
         }
-        return new Load(Load.Kind.OPEN, payload, Load.MAX_WINDOW, rate, warmUpSeconds, seconds);
-    }
 
-    @Override
-    List<String> jvmOptions(final Path directory)
-    {
-        return SafepointLog.jvmOptions(directory);
+        boolean overlaps(final Pause other)
+        {
+            return Math.min(toNs, other.toNs) - Math.max(fromNs, other.fromNs) >= MIN_OVERLAP_NS;
+        }
     }
 
     @Override
-    String measure(final Launch launch) throws IOException
+    void run() throws Exception
     {
-        final Path directory = launch.spec().setup().directory();
-        final Result result;
-        final int leader;
-        final Map<Long, String> names;
-        try (ClusterRun run = launch.run())
+        require(limitMs * 1e6 >= ClientResult.MIN_GAP_NS,
+            "--limit=" + limitMs + " must be >= 5 ms: shorter pauses are not recorded");
+        final Case row =
+            new Case(Load.open(payload, rate, warmUpSeconds, seconds), false, 0, FailOver.DEFAULT, Profile.CUSTOM);
+        final Path logs = options.out().resolve("synod");
+        final List<String> jvmOptions = new ArrayList<>(options.tunedJvmOptions());
+        // Log asynchronously, or a busy disk would block the logging thread, and with it all others.
+        jvmOptions.addAll(List.of("-Xlog:async", "-Xlog:safepoint:file=" + logs + "/%p.log:timenanos:filecount=0"));
+        onCluster("synod", options.settings(), jvmOptions, cluster ->
         {
-            result = run.run(1, 1);
-            leader = run.processes().awaitLeader();
-            names = run.processes().names();
-        }
-        // A JVM's safepoint log is complete only after it has exited.
-        final List<Safepoint> safepoints = new ArrayList<>();
-        for (final Map.Entry<Long, String> each : names.entrySet())
-        {
-            safepoints.addAll(SafepointLog.read(directory, each.getKey(), each.getValue()));
-        }
-        final List<Span> gaps = GapLog.read(directory.resolve("client-0.gaps"));
-        final long tooLong = gaps.stream().filter(gap -> gap.lengthNs() > limitMs * NANOS_PER_MILLI).count();
-        return Lines.of(new Case(load(), false, 0, FailOver.DEFAULT), result) + String.format(
-            Locale.ROOT, "%n%nAbove %d ms: %d times without an acknowledgement. Member %d leads.%n%n",
-            limitMs, tooLong, leader) + table(gaps, safepoints);
+            final Result result = new ClusterRun(cluster, 1, Duration.ZERO, 0).measure(row, 1);
+            say("%s%n%nMember %d leads.", result.describe(), cluster.awaitLeader());
+            // A JVM's safepoint log is complete only after it has exited.
+            cluster.others.get(0).close();
+            cluster.launcher.stopAll();
+            final List<Pause> safepoints = new ArrayList<>();
+            for (int id = 0; id <= options.members; id++)
+            {
+                final Child child = id < options.members ? cluster.members.get(id) : cluster.others.get(0);
+                safepoints.addAll(parse(Files.readString(logs.resolve(child.process().pid() + ".log")),
+                    id < options.members ? "member-" + id : "client"));
+            }
+            report(result.clients().gapsNs(), safepoints);
+        });
     }
 
-    private static String table(final List<Span> gaps, final List<Safepoint> safepoints)
+    /** Parses a JVM's log of its safepoints. */
+    static List<Pause> parse(final String log, final String process)
     {
-        return "| at | ms | safepoints in it |\n|---|---|---|\n" + gaps.stream()
-            .sorted(Comparator.comparingLong(Span::lengthNs).reversed())
-            .limit(SHOWN)
-            .map(gap -> String.format(
-                Locale.ROOT, "| %s | %.1f | %s |%n",
-                timeOfDay(gap.fromNs()), gap.lengthNs() / NANOS_PER_MILLI, describe(gap, safepoints)))
-            .collect(Collectors.joining());
+        return SAFEPOINT.matcher(log).results().map(line -> new Pause(process + ": " + line.group(2),
+            Long.parseLong(line.group(1)) - Long.parseLong(line.group(3)), Long.parseLong(line.group(1)))).toList();
     }
 
-    private static String describe(final Span gap, final List<Safepoint> safepoints)
+    private void report(final List<Long> gapsNs, final List<Pause> safepoints)
     {
-        return safepoints.stream()
-            .filter(each -> each.span().overlapNs(gap) >= MIN_SAFEPOINT_NS)
-            .map(each -> String.format(
-                Locale.ROOT, "%s: %s, %.1f ms",
-                each.process(), each.operation(), each.span().lengthNs() / NANOS_PER_MILLI))
-            .collect(Collectors.joining("; "));
-    }
-
-    /** The local time of day, so that the machine's own logs can be searched for the cause. */
-    private static String timeOfDay(final long atNs)
-    {
-        return LocalTime.now(ZoneId.systemDefault()).minusNanos(System.nanoTime() - atNs).format(TIME);
+        final List<Pause> gaps = IntStream.range(0, gapsNs.size() / 2)
+            .mapToObj(index -> new Pause("", gapsNs.get(2 * index), gapsNs.get(2 * index + 1)))
+            .sorted(Comparator.comparingDouble(Pause::millis).reversed()).toList();
+        say("Above %d ms: %d times without an acknowledgement.%n%n%s", limitMs,
+            gaps.stream().filter(gap -> gap.millis() > limitMs).count(), header("at", "ms", "safepoints in it"));
+        // The local time of day, so that the machine's own logs can be searched for the cause.
+        gaps.stream().limit(SHOWN).forEach(gap -> say("| %tT.%<tL | %.1f | %s |",
+            LocalTime.now(ZoneId.systemDefault()).minusNanos(System.nanoTime() - gap.fromNs), gap.millis(),
+            safepoints.stream().filter(gap::overlaps).map(each -> format("%s, %.1f ms", each.cause, each.millis()))
+                .collect(Collectors.joining("; "))));
     }
 }

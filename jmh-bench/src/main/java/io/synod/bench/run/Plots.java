@@ -8,7 +8,6 @@ import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -28,7 +27,6 @@ import io.synod.bench.load.Load;
  * Draws SVG plots with transparent backgrounds, for light and dark pages:
  * <ul>
  * <li>latency by percentile for each load, with all rounds of a contender as one line;
- * <li>latency by rate, if there are at least three fixed-rate loads;
  * <li>throughput by command length for each profile, if there is more than one length.
  * </ul>
  */
@@ -37,7 +35,6 @@ final class Plots
     private static final String FORMAT = "svg";
     private static final int WIDTH = 720;
     private static final int HEIGHT = 360;
-    private static final int MIN_RATES = 3;
     private static final double[] PERCENTILES = {50, 90, 99, 99.9, 99.99};
     private static final double MICROS = 1e3;
     /** These colors are visible on both white and black. */
@@ -53,88 +50,36 @@ final class Plots
     {
     }
 
-    static void write(
-        final Path out, final List<Case> cases, final List<String> contenders, final List<Result> results)
-        throws IOException
+    static void write(final Path out, final Results results) throws IOException
     {
-        writeByRate(out, of(cases, Load.Kind.OPEN), contenders, results);
         for (final Profile profile : Profile.values())
         {
-            final List<Case> its = of(cases, Load.Kind.WINDOW).stream()
-                .filter(row -> row.profile() == profile && (profile == Profile.CUSTOM || row.load().window() > 1))
-                .toList();
-            writeByLength(out, its, contenders, results);
+            writeByLength(out, results.cases().stream().filter(row -> row.load().kind() == Load.Kind.WINDOW &&
+                row.profile() == profile && (profile == Profile.CUSTOM || row.load().window() > 1)).toList(), results);
         }
-        int number = 0;
-        for (final Case row : cases)
+        for (final Case row : results.cases())
         {
-            number++;
-            if (row.load().kind() != Load.Kind.FAIL_OVER && !measured(List.of(row), contenders, results).isEmpty())
+            if (row.load().kind() != Load.Kind.FAIL_OVER && !measured(List.of(row), results).isEmpty())
             {
-                ChartEncoder.saveChart(
-                    byPercentile(row, contenders, results), out.resolve("latency-" + number).toString(), FORMAT);
+                final Path file = out.resolve("latency-" + (results.cases().indexOf(row) + 1));
+                ChartEncoder.saveChart(byPercentile(row, results), file.toString(), FORMAT);
             }
         }
-    }
-
-    private static List<Case> of(final List<Case> cases, final Load.Kind kind)
-    {
-        return cases.stream()
-            .filter(row -> row.load().kind() == kind)
-            .sorted(Comparator.comparingDouble(row -> row.load().rate()))
-            .toList();
     }
 
     /** The contenders that have a result for each of the cases. */
-    private static List<String> measured(
-        final List<Case> cases, final List<String> contenders, final List<Result> results)
+    private static List<String> measured(final List<Case> cases, final Results results)
     {
-        return contenders.stream()
-            .filter(name -> cases.stream().noneMatch(row -> Table.of(row, name, results).isEmpty()))
+        return results.contenders().stream()
+            .filter(name -> cases.stream().noneMatch(row -> results.of(row, name).isEmpty()))
             .toList();
     }
 
-    private static void writeByRate(
-        final Path out, final List<Case> cases, final List<String> contenders, final List<Result> results)
-        throws IOException
-    {
-        if (cases.size() < MIN_RATES || cases.stream().map(row -> row.load().payload()).distinct().count() != 1)
-        {
-            return;
-        }
-        final XYChart chart = new XYChartBuilder().width(WIDTH).height(HEIGHT).title("Latency by rate")
-            .xAxisTitle("commands a second").build();
-        style(chart.getStyler(), contenders.size());
-        chart.getStyler().setXAxisLogarithmic(true).setYAxisLogarithmic(true);
-        chart.getStyler().setYAxisTickLabelsFormattingFunction(Plots::time);
-        chart.getStyler().setXAxisTickLabelsFormattingFunction(rate -> String.format(Locale.ROOT, "%,.0f", rate));
-        for (final Metric metric : List.of(Metric.P50, Metric.P99))
-        {
-            for (final String contender : contenders)
-            {
-                final List<Case> its = cases.stream()
-                    .filter(row -> !Table.of(row, contender, results).isEmpty())
-                    .toList();
-                if (its.size() >= MIN_RATES)
-                {
-                    chart.addSeries(contender + ", " + metric.title(),
-                        its.stream().mapToDouble(row -> row.load().rate()).toArray(),
-                        its.stream().mapToDouble(row -> metric.median(Table.of(row, contender, results))).toArray());
-                }
-            }
-        }
-        if (!chart.getSeriesCollection().isEmpty())
-        {
-            ChartEncoder.saveChart(chart, out.resolve("latency-by-rate").toString(), FORMAT);
-        }
-    }
-
-    private static void writeByLength(
-        final Path out, final List<Case> cases, final List<String> contenders, final List<Result> results)
+    private static void writeByLength(final Path out, final List<Case> cases, final Results results)
         throws IOException
     {
         final List<String> lengths = cases.stream().map(row -> row.load().payload() + " bytes").toList();
-        final List<String> shown = measured(cases, contenders, results);
+        final List<String> shown = measured(cases, results);
         if (lengths.size() < 2 || lengths.stream().distinct().count() != lengths.size() || shown.isEmpty())
         {
             return;
@@ -142,36 +87,36 @@ final class Plots
         final Profile profile = cases.get(0).profile();
         final CategoryChart chart = new CategoryChartBuilder().width(WIDTH).height(HEIGHT)
             .title("Thousand commands per second, " + profile.label()).build();
-        style(chart.getStyler(), contenders.size());
+        style(chart.getStyler(), results.contenders().size());
         chart.getStyler().setAvailableSpaceFill(0.8).setLabelsVisible(true).setLabelsFontColorAutomaticEnabled(false)
             .setLabelsFontColor(INK).setLabelsPosition(1.08);
         double greatest = 1;
         for (final String contender : shown)
         {
             final List<Double> rates = cases.stream()
-                .map(row -> (double)Math.round(Metric.RATE.median(Table.of(row, contender, results)) / 1000)).toList();
+                .map(row -> (double)Math.round(results.median(Metric.RATE, row, contender) / 1000)).toList();
             chart.addSeries(Summary.title(contender), lengths, rates);
             greatest = Math.max(greatest, Collections.max(rates));
         }
-        // Room for the figures above the bars.
+        // Leave space for the figures above the bars.
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(greatest * 1.15).setYAxisTicksVisible(false);
         final String suffix = profile == Profile.CUSTOM || profile == Profile.DEFAULT ? "" :
             "-" + profile.name().toLowerCase(Locale.ROOT).replace('_', '-');
         ChartEncoder.saveChart(chart, out.resolve("throughput" + suffix).toString(), FORMAT);
     }
 
-    private static XYChart byPercentile(final Case row, final List<String> contenders, final List<Result> results)
+    private static XYChart byPercentile(final Case row, final Results results)
     {
         final XYChart chart = new XYChartBuilder().width(WIDTH).height(HEIGHT).title(row.describe()).build();
-        style(chart.getStyler(), contenders.size());
+        style(chart.getStyler(), results.contenders().size());
         chart.getStyler().setYAxisLogarithmic(true);
         chart.getStyler().setYAxisTickLabelsFormattingFunction(Plots::time);
         // One place on the axis for each percentile.
         chart.getStyler().setXAxisTickLabelsFormattingFunction(Plots::percentile);
-        for (final String contender : contenders)
+        for (final String contender : results.contenders())
         {
             final Histogram all = new Histogram(3);
-            Table.of(row, contender, results).forEach(result -> all.add(result.latencies()));
+            results.of(row, contender).forEach(result -> all.add(result.clients().latencies()));
             if (all.getTotalCount() > 0)
             {
                 chart.addSeries(contender, IntStream.range(0, PERCENTILES.length).asDoubleStream().toArray(),

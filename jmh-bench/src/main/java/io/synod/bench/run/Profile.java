@@ -3,8 +3,6 @@ package io.synod.bench.run;
 
 import java.util.Map;
 
-import io.synod.bench.system.ClusterSetup;
-
 /** A named configuration of a cluster and its JVMs. {@code --set}, {@code --mtu} and {@code --jvm} override it. */
 enum Profile
 {
@@ -16,8 +14,6 @@ enum Profile
     TUNED("tuned"),
     TUNED_CREDENTIALS("tuned, with credentials");
 
-    /** The option of a {@link ClusterSetup} that names its profile. */
-    static final String OPTION = "bench.profile";
     static final int ETHERNET_MTU_LENGTH = 1408;
 
     private final String label;
@@ -25,11 +21,6 @@ enum Profile
     Profile(final String label)
     {
         this.label = label;
-    }
-
-    static Profile of(final ClusterSetup setup)
-    {
-        return valueOf(setup.options().getOrDefault(OPTION, CUSTOM.name()));
     }
 
     String label()

@@ -2,75 +2,88 @@
 package io.synod.bench.run;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import picocli.CommandLine.Model.CommandSpec;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramLogWriter;
 
+import io.synod.bench.load.Load;
 import io.synod.bench.system.Contender;
 import io.synod.member.Release;
 
-/** Writes the results of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. */
+import static io.synod.bench.run.Text.format;
+
+/** Writes the files of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. */
 final class Report
 {
+    private static final double[] PERCENTILES = { 50, 90, 99, 99.9, 99.99, 100 };
+
+    /** One line for each load that could not be measured. */
+    final List<String> failures = new ArrayList<>();
     private final BenchOptions options;
     private final String command;
-    private final Comparison comparison;
-    private final List<Case> cases;
-    private final List<String> names;
+    private final List<Contender> contenders;
+    private final Results results;
 
-    /** A report, not yet written, of the command that is running. */
-    Report(final BenchOptions options, final String command, final Comparison comparison, final List<Case> cases)
+    Report(final BenchOptions options, final String command, final List<Contender> contenders, final Results results)
     {
         this.options = options;
         this.command = command;
-        this.comparison = comparison;
-        this.cases = cases;
-        names = comparison.contenders().stream().map(Contender::name).toList();
+        this.contenders = contenders;
+        this.results = results;
     }
 
     /** Writes what has been measured so far, and returns the text of {@code report.md}. */
-    String writeTables()
+    String writeTables() throws IOException
     {
-        final String text = text(comparison.results());
-        try
+        final Summary summary = new Summary(results);
+        final String text = section("Summary", summary.medians(options.hasOverrides())) +
+            section("Targets", Targets.table(results)) +
+            section("Medians and ranges", summary.ranges()) +
+            section("CPU time and allocation per command", summary.costs()) +
+            section("Disturbed runs", disturbances()) +
+            section("Method", method() + "\n" + settings());
+        Files.writeString(options.out().resolve("report.md"), text);
+        try (JsonGenerator json =
+            new JsonFactory().createGenerator(Files.newBufferedWriter(options.out().resolve("results.jsonl"))))
         {
-            JsonLines.write(options.out().resolve("results.jsonl"), comparison.results());
-            Files.writeString(options.out().resolve("report.md"), text);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(options.out() + " cannot be written", ex);
+            json.setRootValueSeparator(null);
+            for (final Result result : results.all())
+            {
+                write(json, result);
+            }
         }
         return text;
     }
 
-    void writePlots()
+    /**
+     * Writes the plots, and the latencies in nanoseconds as an HdrHistogram log. The tag {@code
+     * synod.latency-1.round-2} is Synod's second run of the case that is plotted in {@code latency-1.svg}.
+     */
+    void writePlots() throws IOException
     {
-        try
+        try (PrintStream out =
+            new PrintStream(options.out().resolve("latencies.hlog").toFile(), StandardCharsets.UTF_8))
         {
-            HistogramFile.write(options.out().resolve("latencies.hlog"), cases, names, comparison.results());
-            Plots.write(options.out(), cases, names, comparison.results());
+            final HistogramLogWriter writer = new HistogramLogWriter(out);
+            writer.outputLegend();
+            results.inTableOrder().forEach(result ->
+            {
+                final Histogram latencies = result.clients().latencies();
+                latencies.setTag(format("%s.latency-%d.round-%d", result.spec().contender(),
+                    results.cases().indexOf(result.row()) + 1, result.round()));
+                writer.outputIntervalHistogram(0, result.row().load().seconds(), latencies);
+            });
         }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(options.out() + " cannot be written", ex);
-        }
-    }
-
-    private String text(final List<Result> results)
-    {
-        final Summary summary = new Summary(names, cases, results);
-        return section("Summary", summary.medians(options.hasOverrides())) +
-            section("Targets", Targets.table(cases, results)) +
-            section("Medians and ranges", new Table(names).of(cases, results)) +
-            section("CPU time and allocation per command", summary.costs()) +
-            section("Disturbed runs", disturbances(results)) +
-            section("Method", method(results) + "\n" + settings(results));
+        Plots.write(options.out(), results);
     }
 
     private static String section(final String title, final String body)
@@ -78,62 +91,88 @@ final class Report
         return body.isEmpty() ? "" : "## " + title + "\n\n" + body + "\n";
     }
 
-    private String disturbances(final List<Result> results)
+    private String disturbances()
     {
-        final StringBuilder text = new StringBuilder();
-        for (final Case row : cases)
+        return Stream.concat(
+            results.inTableOrder().filter(each -> each.conditions().isDisturbed()).map(each -> format(
+                "- round %d, %s, %s: %s\n", each.round(), each.spec().contender(), each.row().describe(),
+                each.conditions().describe())),
+            failures.stream().map(each -> "- FAILED: " + each + "\n")).collect(Collectors.joining());
+    }
+
+    private String method()
+    {
+        final List<Result> all = results.all();
+        final int rounds = all.stream().mapToInt(Result::round).max().orElse(0);
+        return format("Synod %s; %s. Medians of %d alternating %s of %d s; %d members and %d %s, a process each. " +
+            "Of %d measurements, %d were noisy, and %d began at the warm-up limit.\n\n`%s`\n",
+            Release.NAME, Scenario.machine(), rounds, rounds == 1 ? "round" : "rounds", options.seconds,
+            options.members, options.clients, options.clients == 1 ? "client" : "clients", all.size(),
+            all.stream().filter(each -> !each.conditions().noise().isEmpty()).count(),
+            all.stream().filter(each -> each.conditions().warmUp().isCutShort()).count(), command);
+    }
+
+    private String settings()
+    {
+        return results.inTableOrder().flatMap(result ->
         {
-            names.stream().flatMap(name -> Table.of(row, name, results).stream())
-                .filter(each -> each.conditions().isDisturbed())
-                .forEach(each -> text.append("- round ").append(each.round()).append(", ")
-                    .append(each.spec().contender()).append(", ").append(row.describe()).append(": ")
-                    .append(each.conditions().describe()).append('\n'));
-        }
-        return text + comparison.failures().stream().map(each -> "- FAILED: " + each + "\n")
-            .collect(Collectors.joining());
+            final Contender contender = contenders.get(results.contenders().indexOf(result.spec().contender()));
+            final Profile profile = result.row().profile();
+            return Stream.of(contender.settings(result.spec().setup()),
+                "JVM flags " + Cluster.describeFlags(options.jvmOptions(profile), contender))
+                .map(line -> "- " + contender.name() + ", " + profile.label() + ": " + line + "\n");
+        }).distinct().collect(Collectors.joining());
     }
 
-    private String method(final List<Result> results)
+    /** Writes a result as one line of JSON. */
+    private void write(final JsonGenerator json, final Result result) throws IOException
     {
-        final int rounds = results.stream().mapToInt(Result::round).max().orElse(0);
-        final long noisy = results.stream().filter(each -> !each.conditions().noise().isEmpty()).count();
-        final long cutShort = results.stream().filter(each -> each.conditions().warmUp().isCutShort()).count();
-        return "Synod " + Release.NAME + "; " + machine() + ". Medians of " + rounds + " alternating " +
-            (rounds == 1 ? "round" : "rounds") + " of " + options.seconds() + " s; " + options.members() +
-            " members and " + options.clients() + (options.clients() == 1 ? " client" : " clients") +
-            ", a process each. Of " + results.size() + " measurements, " + noisy + " were noisy, and " + cutShort +
-            " began at the warm-up limit.\n\n`" + command + "`\n";
-    }
-
-    private String settings(final List<Result> results)
-    {
-        final Set<String> lines = new LinkedHashSet<>();
-        for (final Case row : cases)
+        final Load load = result.row().load();
+        final Conditions conditions = result.conditions();
+        json.writeStartObject();
+        fields(json, "contender", result.spec().contender(), "round", result.round(), "load", load.kind().name());
+        fields(json, "payload", load.payload(), "window", load.window(), "offeredPerSecond", load.rate());
+        fields(json, "seconds", load.seconds(), "warmUpSeconds", Math.round(conditions.warmUp().seconds()));
+        fields(json, "profile", result.row().profile().name(), "members", options.members, "clients", options.clients);
+        fields(json, "forced", result.row().isForced(), "mtu", result.row().mtuLength(), "stopped", load.stopped());
+        fields(json, "failOver", result.row().failOver().name(), "perSecond", result.rate());
+        fields(json, "neverAcked", result.clients().neverAcked());
+        fields(json, "longestGapUs", result.clients().longestGapNs() / 1e3);
+        fields(json, "machinePauseUs", conditions.pauseNs() / 1e3, "stolen", conditions.stolen());
+        fields(json, "membersCpuS", result.membersCpuNs() / 1e9, "clientsCpuS", result.clients().cpuNs() / 1e9);
+        fields(json, "allocatedMostPerCommand", result.allocatedMostPerCommand());
+        fields(json, "allocatedByOthersPerCommand", result.allocatedByOthersPerCommand());
+        json.writeObjectFieldStart("us");
+        for (final double percentile : PERCENTILES)
         {
-            for (final Contender contender : comparison.contenders())
-            {
-                final String start = "- " + contender.name() + ", " + row.profile().label() + ": ";
-                for (final Result result : Table.of(row, contender.name(), results))
-                {
-                    lines.add(start + contender.settings(result.spec().setup()) + "\n");
-                    lines.add(start + "JVM flags " +
-                        Processes.describeFlags(options.jvmOptions(row.profile()), contender) + "\n");
-                }
-            }
+            fields(json, percentile, result.micros(percentile));
         }
-        return String.join("", lines);
+        json.writeEndObject();
+        json.writeFieldName("recoveriesMs");
+        json.writeArray(
+            result.recoveriesNs().stream().mapToDouble(ns -> ns / 1e6).toArray(), 0, result.recoveriesNs().size());
+        fields(json, "warmUpLimitReached", conditions.warmUp().isCutShort(), "otherPrograms", conditions.others());
+        fields(json, "compiling", conditions.compiling(), "rateSpread", conditions.rateSpread());
+        fields(json, "noisy", !conditions.noise().isEmpty());
+        json.writeArrayFieldStart("perCommand");
+        for (final ProcessUse each : result.processes())
+        {
+            json.writeStartObject();
+            fields(json, "role", each.role().name(), "userUs", result.perCommand(each.cpu().userNs()) / 1e3);
+            fields(json, "systemUs", result.perCommand(each.cpu().systemNs()) / 1e3);
+            fields(json, "allocated", result.perCommand(each.allocated()));
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+        json.writeEndObject();
+        json.writeRaw('\n');
     }
 
-    /** The command line as it was typed, starting at the command's name. */
-    static String command(final CommandSpec spec)
+    private static void fields(final JsonGenerator json, final Object... namesAndValues) throws IOException
     {
-        return spec.commandLine().getParent().getCommandName() + " " +
-            String.join(" ", spec.commandLine().getParent().getParseResult().originalArgs());
-    }
-
-    static String machine()
-    {
-        return Runtime.getRuntime().availableProcessors() + " CPUs, " + System.getProperty("os.name") + " " +
-            System.getProperty("os.version") + ", JDK " + System.getProperty("java.vm.version");
+        for (int i = 0; i < namesAndValues.length; i += 2)
+        {
+            json.writeObjectField(namesAndValues[i].toString(), namesAndValues[i + 1]);
+        }
     }
 }

@@ -2,64 +2,51 @@
 package io.synod.bench.run;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
 
 import org.HdrHistogram.Histogram;
 
+import io.synod.bench.load.ClientResult;
+import io.synod.bench.load.Load;
 import io.synod.bench.load.RunSpec;
 
+import static io.synod.bench.run.Text.format;
+
 /**
- * The measurements of one run of one cluster.
+ * The measurements of one load on one cluster. Figures are NaN if nothing was acknowledged, because 0 would look good.
  *
- * @param clients      number of concurrent clients, all with the same load.
  * @param round        from 1.
- * @param acks         acknowledgements of all clients during the measurement.
- * @param neverAcked   commands that were offered and never acknowledged.
- * @param latencies    of all clients, in nanoseconds.
- * @param pauseNs      the machine's longest pause, as seen by a thread that only sleeps.
+ * @param clients      the sum of all clients.
  * @param membersCpuNs CPU time of all members during the measurement.
- * @param clientsCpuNs the same for all clients.
  * @param processes    what each process used in that time, leader first; empty if a leader was killed.
  * @param recoveriesNs for each killed leader, the time until a command offered after the kill was acknowledged.
  */
 record Result(
-    RunSpec spec,
-    int clients,
-    int round,
-    long acks,
-    long neverAcked,
-    Histogram latencies,
-    long pauseNs,
-    Conditions conditions,
-    long longestGapNs,
-    long membersCpuNs,
-    long clientsCpuNs,
-    List<ProcessUse> processes,
-    List<Long> recoveriesNs)
+    Case row, RunSpec spec, int round, ClientResult clients, Conditions conditions, long membersCpuNs,
+    List<ProcessUse> processes, List<Long> recoveriesNs)
 {
-    private static final double NANOS_PER_MICRO = 1e3;
-
     double rate()
     {
-        return acks / (double)spec.load().seconds();
+        return clients.acks() / (double)row.load().seconds();
     }
 
     /** CPU time of all members and clients. The figure equals microseconds per command. */
     double cpuSecondsPerMillion()
     {
-        return acks == 0 ? Double.NaN : (membersCpuNs + clientsCpuNs) / NANOS_PER_MICRO / acks;
+        return perCommand(membersCpuNs + clients.cpuNs()) / 1e3;
     }
 
     /** Bytes per command of the process that allocated most, which is the leader if it has many senders. */
     double allocatedMostPerCommand()
     {
-        return acks == 0 ? Double.NaN : allocatedMost() / (double)acks;
+        return perCommand(processes.stream().mapToLong(ProcessUse::allocated).max().orElse(0));
     }
 
     /** Bytes per command of all other members and clients together. */
     double allocatedByOthersPerCommand()
     {
-        return acks == 0 ? Double.NaN :
-            (processes.stream().mapToLong(ProcessUse::allocated).sum() - allocatedMost()) / (double)acks;
+        return perCommand(processes.stream().mapToLong(ProcessUse::allocated).sum()) - allocatedMostPerCommand();
     }
 
     /** Bytes per command of the member that allocated most. */
@@ -69,43 +56,50 @@ record Result(
             .mapToDouble(each -> perCommand(each.allocated())).max().orElse(Double.NaN);
     }
 
-    private long allocatedMost()
-    {
-        return processes.stream().mapToLong(ProcessUse::allocated).max().orElse(0);
-    }
-
-    double microsPerCommand(final long ns)
-    {
-        return perCommand(ns) / NANOS_PER_MICRO;
-    }
-
     double perCommand(final long total)
     {
-        return acks == 0 ? Double.NaN : total / (double)acks;
+        return clients.acks() == 0 ? Double.NaN : total / (double)clients.acks();
     }
 
-    /** The share of the CPUs' time that the host gave to others, from 0 to 1. */
-    double stolen()
-    {
-        return conditions.stolen();
-    }
-
-    /** A latency percentile. NaN if nothing was acknowledged, because 0 would look like a good result. */
+    /** A percentile of the latency. */
     double micros(final double percentile)
     {
-        return latencies.getTotalCount() == 0 ? Double.NaN :
-            latencies.getValueAtPercentile(percentile) / NANOS_PER_MICRO;
+        final Histogram latencies = clients.latencies();
+        return latencies.getTotalCount() == 0 ? Double.NaN : latencies.getValueAtPercentile(percentile) / 1e3;
     }
 
     /** The median of the recoveries. */
     double recoveryMillis()
     {
-        final long[] sorted = recoveriesNs.stream().mapToLong(Long::longValue).sorted().toArray();
-        return sorted.length == 0 ? Double.NaN : sorted[sorted.length / 2] / 1e6;
+        return Metric.median(recoveriesNs, ns -> ns / 1e6);
     }
 
     double worstRecoveryMillis()
     {
         return recoveriesNs.stream().mapToDouble(ns -> ns / 1e6).max().orElse(Double.NaN);
+    }
+
+    /** The progress output. */
+    String describe()
+    {
+        final String start = format("round %d %-13s %s: ", round, spec.contender(), row.describe());
+        if (row.load().kind() == Load.Kind.FAIL_OVER)
+        {
+            return start + format("median %.1f ms, worst %.1f ms of %d; %s", recoveryMillis(), worstRecoveryMillis(),
+                recoveriesNs.size(), conditions.describe());
+        }
+        final String cpu = processes.stream()
+            .map(each -> format("%s %.2f+%.2f", each.role().name().toLowerCase(Locale.ROOT),
+                perCommand(each.cpu().userNs()) / 1e3, perCommand(each.cpu().systemNs()) / 1e3))
+            .collect(Collectors.joining(", "));
+        return start + format(
+            "%,.0f/s  p50 %.1f  p90 %.1f  p99 %.1f  p99.9 %.1f  max %.1f us  longest gap %.1f ms (machine %.1f, " +
+            "%.1f%% stolen)  %.2f CPU s a million  allocated each %.2f B by one process, %.3f by the others%s%n" +
+            "    CPU us per command, user+system: %s; %s",
+            rate(), micros(50), micros(90), micros(99), micros(99.9), micros(100), clients.longestGapNs() / 1e6,
+            conditions.pauseNs() / 1e6, 100 * conditions.stolen(), cpuSecondsPerMillion(), allocatedMostPerCommand(),
+            allocatedByOthersPerCommand(),
+            clients.neverAcked() == 0 ? "" : "  " + clients.neverAcked() + " never acknowledged", cpu,
+            conditions.describe());
     }
 }

@@ -3,6 +3,7 @@ package io.synod.bench.run;
 
 import java.time.Duration;
 
+import io.synod.bench.load.Child;
 import io.synod.bench.network.RigWriter;
 import io.synod.bench.network.RigWriter.Interval;
 
@@ -12,13 +13,13 @@ record RigClient(Child process) implements AutoCloseable
     /** Starts a load. A rate of 0 means no limit. */
     void write(final int length, final int inFlight, final int perSecond)
     {
-        RigProcesses.ask(process, "write " + length + " " + inFlight + " " + perSecond);
+        process.ask("write " + length + " " + inFlight + " " + perSecond);
     }
 
     /** Returns the acknowledgements since the previous mark. */
     Interval mark()
     {
-        return Interval.parse(RigProcesses.ask(process, "mark"));
+        return Interval.parse(process.ask("mark"));
     }
 
     Interval measure(final int seconds)
@@ -35,21 +36,20 @@ record RigClient(Child process) implements AutoCloseable
 
     long acknowledged()
     {
-        return RigProcesses.askNumber(process, "acknowledged");
+        return process.askNumber("acknowledged");
     }
 
     /** Waits until this many more commands are acknowledged. */
     void awaitMore(final long commands)
     {
         final long goal = acknowledged() + commands;
-        RigProcesses.await(commands + " commands are acknowledged", process, () -> acknowledged() >= goal);
+        RigHosts.await(commands + " commands are acknowledged", process, () -> acknowledged() >= goal);
     }
 
     /** Stops the load, and waits for the commands in flight. */
     void finish()
     {
-        RigProcesses.await(
-            "all commands are acknowledged", process, () -> RigProcesses.askNumber(process, "stop") == 0);
+        RigHosts.await("all commands are acknowledged", process, () -> process.askNumber("stop") == 0);
     }
 
     @Override

@@ -5,16 +5,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 
+import io.synod.bench.load.Child;
 import io.synod.bench.network.Rig;
 import io.synod.bench.network.RigMember;
 import io.synod.bench.network.RigWriter;
+import io.synod.testkit.ClusterLauncher;
 
 /** Three Synod members in a rig. Closing it deletes their data, and keeps their logs. */
 final class RigCluster implements AutoCloseable
@@ -22,60 +25,38 @@ final class RigCluster implements AutoCloseable
     private static final String MEMBERS = IntStream.range(0, Rig.MEMBERS)
         .mapToObj(id -> id + "=" + Rig.address(id) + ":20110").collect(Collectors.joining(","));
 
-    private final RigProcesses processes;
+    final ClusterLauncher<Child> launcher;
+    private final RigHosts hosts;
     private final String classPath;
-    private final Map<String, String> options;
+    private final List<String> options;
     private final int snapshotMegabytes;
-    private final Path data;
-    private final Child[] members = new Child[Rig.MEMBERS];
     private final List<RigClient> clients = new ArrayList<>();
 
     /** Starts nothing yet. With a snapshot size of 0, the members host no state machine. */
     RigCluster(
-        final RigProcesses processes,
-        final String classPath,
-        final Map<String, String> options,
-        final int snapshotMegabytes)
+        final RigHosts hosts, final String classPath, final Map<String, String> options, final int snapshotMegabytes)
     {
-        this.processes = processes;
+        this.hosts = hosts;
         this.classPath = classPath;
-        this.options = options;
+        this.options = options.entrySet().stream().map(Object::toString).toList();
         this.snapshotMegabytes = snapshotMegabytes;
-        data = processes.newPath("data");
+        launcher =
+            new ClusterLauncher<>(Rig.MEMBERS, hosts.newPath("synod"), (id, log) -> new Child(log), this::command);
+    }
+
+    private ProcessBuilder command(final int id)
+    {
+        final Stream<String> args =
+            Stream.of(id, MEMBERS, launcher.dataOf(id), snapshotMegabytes).map(Object::toString);
+        return hosts.command(id, classPath, RigMember.class, Stream.concat(args, options.stream()).toList());
     }
 
     /** Starts the members, and returns when member 0 leads. */
     void start()
     {
-        IntStream.range(0, Rig.MEMBERS).forEach(this::launch);
-        List.of(members).forEach(RigProcesses::awaitRunning);
+        launcher.startAll();
+        launcher.members().forEach(Child::awaitRunning);
         settle();
-    }
-
-    void restart(final int id)
-    {
-        launch(id);
-        RigProcesses.awaitRunning(members[id]);
-    }
-
-    private void launch(final int id)
-    {
-        final List<String> args = new ArrayList<>(List.of(
-            Integer.toString(id), MEMBERS, data.resolve("member-" + id).toString(),
-            Integer.toString(snapshotMegabytes)));
-        options.forEach((name, value) -> args.add(name + "=" + value));
-        members[id] = processes.start(id, "member-" + id, classPath, RigMember.class, args);
-    }
-
-    /** Stops a member cleanly. */
-    void stop(final int id)
-    {
-        members[id].close();
-    }
-
-    void kill(final int id)
-    {
-        RigProcesses.kill(members[id]);
     }
 
     /** Starts a client that knows only the members' addresses, and the options that it shares with them. */
@@ -87,14 +68,8 @@ final class RigCluster implements AutoCloseable
             // Release 0.0.3 needs it.
             args.add("responseHost=" + Rig.address(host));
         }
-        options.forEach((name, value) ->
-        {
-            if (name.startsWith("transport.") || "keys".equals(name))
-            {
-                args.add(name + "=" + value);
-            }
-        });
-        final RigClient client = new RigClient(processes.start(host, "client", classPath, RigWriter.class, args));
+        options.stream().filter(each -> each.startsWith("transport.") || each.startsWith("keys=")).forEach(args::add);
+        final RigClient client = new RigClient(hosts.start(host, "client", classPath, RigWriter.class, args));
         clients.add(client);
         return client;
     }
@@ -102,37 +77,37 @@ final class RigCluster implements AutoCloseable
     /** Waits until member 0 leads, and all members have all commands. */
     void settle()
     {
-        RigProcesses.await("member 0 leads", members[0], () -> ask(0, "lead") == 0);
+        RigHosts.await("member 0 leads", launcher.member(0), () -> ask(0, "lead") == 0);
         awaitReplicated();
     }
 
     void awaitReplicated()
     {
-        RigProcesses.await("all members have all commands", members[0], () ->
-            IntStream.range(0, Rig.MEMBERS).mapToLong(id -> ask(id, "decided")).distinct().count() == 1);
+        RigHosts.await("all members have all commands", launcher.member(0),
+            () -> askAll("decided").distinct().count() == 1);
     }
 
-    /** Waits until a member's answer to a request of {@link RigMember} reaches a value. */
+    /** Waits until a member's response to a request of {@link RigMember} reaches a value. */
     void awaitAtLeast(final int id, final String request, final long value)
     {
-        RigProcesses.await(
-            "member " + id + " reports '" + request + "' of " + value, members[id], () -> ask(id, request) >= value);
+        RigHosts.await("member " + id + " reports '" + request + "' of " + value, launcher.member(id),
+            () -> ask(id, request) >= value);
     }
 
     long ask(final int id, final String request)
     {
-        return RigProcesses.askNumber(members[id], request);
+        return launcher.member(id).askNumber(request);
+    }
+
+    private LongStream askAll(final String request)
+    {
+        return launcher.members().stream().mapToLong(member -> member.askNumber(request));
     }
 
     /** Returns the number of elections that the members have started since their last restarts. */
     int elections()
     {
-        return IntStream.range(0, Rig.MEMBERS).map(id -> (int)ask(id, "metric synod_campaigns_total")).sum();
-    }
-
-    long cpuNs()
-    {
-        return IntStream.range(0, Rig.MEMBERS).mapToLong(id -> members[id].cpuTime().toNanos()).sum();
+        return (int)askAll("metric synod_campaigns_total").sum();
     }
 
     /** Writes the metrics of each member to a file whose name starts with this path. */
@@ -144,9 +119,8 @@ final class RigCluster implements AutoCloseable
     @Override
     public void close()
     {
-        // A killed process would leave its buffers in shared memory.
-        clients.forEach(RigClient::close);
-        Stream.of(members).parallel().filter(Objects::nonNull).forEach(Child::close);
-        IoUtil.delete(data.toFile(), true);
+        // Stop them cleanly, because a killed process would leave its buffers in shared memory.
+        CloseHelper.closeAll(() -> CloseHelper.closeAll(clients), launcher::stopAll, launcher);
+        IntStream.range(0, Rig.MEMBERS).forEach(id -> IoUtil.delete(launcher.dataOf(id).toFile(), true));
     }
 }

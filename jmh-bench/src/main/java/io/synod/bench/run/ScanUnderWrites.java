@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.bench.load.RunFailure;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.PartitionedStore;

@@ -1,87 +1,88 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import org.HdrHistogram.Histogram;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.OffsetEpochNanoClock;
+import org.agrona.concurrent.YieldingIdleStrategy;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.bench.load.Load;
-import io.synod.bench.synod.SubscriberMain;
-import io.synod.bench.system.ClusterSetup;
-import io.synod.protocol.ConfigException;
+import io.synod.Subscription;
+import io.synod.bench.load.Child;
+import io.synod.bench.synod.SynodContender;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
+import io.synod.transport.aeron.DriverMode;
+import io.synod.transport.aeron.TransportConfig;
+import io.synod.transport.aeron.TransportDriver;
 
-/** Measures how many subscribers affect throughput, and how far they lag. */
 @Command(
-    name = "subscribers", mixinStandardHelpOptions = true,
+    name = "subscribers",
     description = "Measures throughput with and without many subscriptions to one follower, all in one process, and " +
-    "the latency from the leader to a subscriber. Synod only.")
-final class SubscribersCommand extends SynodCommand
+        "the latency from the leader to a subscriber. Synod only.")
+final class SubscribersCommand extends LoadedScenario
 {
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
-    private static final double NANOS_PER_MILLI = 1e6;
+    private static final int POLL_LIMIT = 100;
+    /** Small, so that a client has enough memory for many subscriptions. */
+    private static final int TERM_LENGTH = 256 << 10;
 
-    @Mixin
-    private LoadOptions options;
+    @Option(names = "--subscriptions", description = "Number of subscriptions (default: ${DEFAULT-VALUE}).")
+    private int count = 10;
 
-    @Option(names = "--subscriptions", defaultValue = "10",
-        description = "Number of subscriptions (default: ${DEFAULT-VALUE}).")
-    private int subscriptions;
-
-    @Override
-    Load load()
-    {
-        if (subscriptions < 1)
-        {
-            throw new ConfigException("--subscriptions=" + subscriptions + " must be >= 1");
-        }
-        return options.load();
-    }
+    private final Histogram lagsNs = new Histogram(3);
+    private final EpochNanoClock clock = new OffsetEpochNanoClock();
 
     @Override
-    String measure(final Launch launch) throws IOException
+    void run() throws Exception
     {
-        final ClusterSetup setup = launch.spec().setup();
-        try (Processes processes = launch.processes())
+        requirePositive("--subscriptions", count);
+        underLoad("synod", unused ->
         {
-            final Child client = processes.startLoad(options.warmUpSeconds());
-            final int leader = processes.awaitLeader();
-            final DecidedRate rate = new DecidedRate(setup, leader);
-            final double before = rate.over(options.seconds(), client);
-
-            final Child readers = processes.startOther(
-                SubscriberMain.class, "subscribers", Integer.toString((leader + 1) % setup.members()),
-                Integer.toString(subscriptions), Long.toString(rate.leader().decidedSequence() + 1));
-            readers.await("READY", Processes.START_LIMIT);
-            client.letRun(SETTLE_TIME);
-            readers.tell("GO");
-            final double with = rate.over(options.seconds(), client);
-            readers.tell("STOP");
-            final long decided = rate.leader().decidedSequence();
-            final String[] read = readers.await(SubscriberMain.READ, Processes.START_LIMIT).split(" ");
-
-            readers.close();
-            final double after = rate.over(options.seconds(), client);
-            client.kill();
-            return report(before, with, after, decided, read);
-        }
+            say("- commands/s without subscriptions: %,.0f", sampleRate());
+            final ClientConfig config = SynodContender.clientConfig(cluster.setup, IntStream.of(follower));
+            final TransportConfig transport = config.transport().withCommandsTermLength(TERM_LENGTH);
+            try (TransportDriver driver =
+                    TransportDriver.launch(transport.withDriverMode(DriverMode.SHARED), Throwable::printStackTrace);
+                SynodClient client =
+                    SynodClient.connect(config.withTransport(transport.withSharedDriver(driver.directory()))))
+            {
+                measure(client);
+            }
+            say("- commands/s afterwards: %,.0f", sampleRate());
+        });
     }
 
-    private String report(
-        final double before, final double with, final double after, final long decided, final String... read)
+    private void measure(final SynodClient client) throws Exception
     {
-        return String.format(
-            Locale.ROOT, "%s, %d subscriptions to one follower:%n%n| | |%n|---|---|%n" +
-                "| commands/s without them, before and after | %,.0f, %,.0f |%n| commands/s with them | %,.0f |%n" +
-                "| commands/s that each of them read | %,.0f |%n" +
-                "| from the leader to a subscriber: p50, p99, longest, ms | %,.3f, %,.3f, %,.1f |%n" +
-                "| commands that the last of them was behind at the end | %,d |%n",
-            load().describe(), subscriptions, before, after, with,
-            Long.parseLong(read[1]) / (double)subscriptions / options.seconds(),
-            Long.parseLong(read[2]) / NANOS_PER_MILLI, Long.parseLong(read[3]) / NANOS_PER_MILLI,
-            Long.parseLong(read[4]) / NANOS_PER_MILLI, Math.max(0, decided - Long.parseLong(read[5])));
+        final long first = counter(leader, DECIDED) + 1;
+        final List<Subscription> subscriptions = Stream.generate(() -> client.subscribe(first,
+            (sequence, timeNs, sessionId, buffer, offset, length) ->
+                lagsNs.recordValue(Math.max(0, clock.nanoTime() - timeNs)))).limit(count).toList();
+        writer.letRunUntil("all subscriptions are served", Child.PATIENCE, Duration.ZERO, () ->
+            subscriptions.stream().filter(each -> each.poll(POLL_LIMIT) >= 0 && each.isServed()).count() == count);
+        poll(subscriptions, SETTLING);
+        lagsNs.reset();
+        say("- with %d subscriptions to one follower: %,.0f", count,
+            rateDuring(unused -> poll(subscriptions, Duration.ofSeconds(seconds))));
+        final long slowest = subscriptions.stream().mapToLong(Subscription::nextSequence).min().orElseThrow();
+        say("- each read %,.0f commands/s, and the slowest was %,d commands behind at the end",
+            (double)lagsNs.getTotalCount() / count / seconds, Math.max(0, counter(leader, DECIDED) + 1 - slowest));
+        say("- from the leader to a subscriber: p50 %,.3f ms, p99 %,.3f ms, longest %,.1f ms",
+            lagsNs.getValueAtPercentile(50) / 1e6, lagsNs.getValueAtPercentile(99) / 1e6, lagsNs.getMaxValue() / 1e6);
+    }
+
+    private static void poll(final List<Subscription> subscriptions, final Duration time)
+    {
+        final long endNs = System.nanoTime() + time.toNanos();
+        while (System.nanoTime() - endNs < 0)
+        {
+            YieldingIdleStrategy.INSTANCE.idle(subscriptions.stream().mapToInt(each -> each.poll(POLL_LIMIT)).sum());
+        }
     }
 }

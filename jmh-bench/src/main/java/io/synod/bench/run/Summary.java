@@ -3,69 +3,69 @@ package io.synod.bench.run;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
 import io.synod.bench.pause.CpuTime;
 
-/** Markdown tables of medians, worded so that they can be pasted into the documentation. */
-record Summary(List<String> contenders, List<Case> cases, List<Result> results)
+import static io.synod.bench.run.Text.format;
+import static io.synod.bench.run.Text.header;
+import static io.synod.bench.run.Text.row;
+
+/** The Markdown tables of a comparison, worded so that they can be pasted into the documentation. */
+record Summary(Results results)
 {
     private static final Map<String, String> TITLES =
-        Map.of("synod", "Synod", Mark.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron", Floor.NAME, "Floor");
+        Map.of("synod", "Synod", Targets.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron", Floor.NAME, "Floor");
 
     static String title(final String contender)
     {
         return TITLES.getOrDefault(contender, contender);
     }
 
+    private List<String> perContender(final UnaryOperator<String> cell)
+    {
+        return results.contenders().stream().map(cell).toList();
+    }
+
     /** One figure for each case that has a named profile; empty if there is none. */
     String medians(final boolean hasOverrides)
     {
         final StringBuilder rows = new StringBuilder();
-        for (final Case row : cases)
+        for (final Case row : results.cases().stream().filter(each -> each.profile() != Profile.CUSTOM).toList())
         {
-            if (row.profile() != Profile.CUSTOM)
+            final String settings = settings(row) + (hasOverrides ? ", with overrides" : "");
+            rows.append(row(measurement(row.load()), settings, perContender(name -> figure(row, name))));
+            final List<String> firstRates = perContender(name -> rounded(firstRate(row, name), ""));
+            if (!firstRates.stream().allMatch(String::isEmpty))
             {
-                rows.append("| ").append(measurement(row.load())).append(" | ").append(settings(row))
-                    .append(hasOverrides ? ", with overrides |" : " |");
-                contenders.forEach(name -> rows.append(cell(row.load(), Table.of(row, name, results))));
-                rows.append('\n').append(firstSeconds(row, hasOverrides));
+                rows.append(row("The same in the first " + WarmUp.FIRST_SECONDS + " s", settings, firstRates));
             }
         }
-        return rows.isEmpty() ? "" : "| Measurement | Settings |" +
-            contenders.stream().map(name -> " " + title(name) + " |").collect(Collectors.joining()) +
-            "\n|---|---|" + "---|".repeat(contenders.size()) + "\n" + rows;
+        return rows.isEmpty() ? "" : header("Measurement", "Settings", perContender(Summary::title)) + rows;
     }
 
-    /** The row for the first seconds of new clusters; empty if the case has run on clusters that were warm. */
-    private String firstSeconds(final Case row, final boolean hasOverrides)
+    /** The rate in the first seconds of new clusters; NaN if the case has run only on warm ones. */
+    private double firstRate(final Case row, final String contender)
     {
-        final double[] rates = contenders.stream()
-            .mapToDouble(name -> Metric.medianOfSorted(Table.of(row, name, results).stream()
-                .mapToDouble(result -> result.conditions().warmUp().firstRate())
-                .filter(Double::isFinite).sorted().toArray()))
-            .toArray();
-        return DoubleStream.of(rates).allMatch(Double::isNaN) ? "" :
-            "| The same in the first " + WarmUp.FIRST_SECONDS + " s | " + settings(row) +
-            (hasOverrides ? ", with overrides |" : " |") + DoubleStream.of(rates)
-                .mapToObj(rate -> Double.isNaN(rate) ? " |" : " " + rounded(rate) + " |")
-                .collect(Collectors.joining()) + "\n";
+        return Metric.median(results.of(row, contender).stream().map(each -> each.conditions().warmUp().firstRate())
+            .filter(Double::isFinite).toList(), Double::doubleValue);
     }
 
-    static String measurement(final Load load)
+    private static String measurement(final Load load)
     {
         final String size = load.payload() % 1024 == 0 ? load.payload() / 1024 + " KiB" : load.payload() + "-byte";
         return switch (load.kind())
         {
             case FAIL_OVER -> "Failover";
-            case OPEN -> String.format(Locale.ROOT, "Median latency at %,.0f per second", load.rate());
+            case OPEN -> format("Median latency at %,.0f per second", load.rate());
             case WINDOW -> load.window() == 1 ? "Median latency, one in flight" : size + " commands per second";
         };
     }
@@ -74,70 +74,87 @@ record Summary(List<String> contenders, List<Case> cases, List<Result> results)
     {
         return switch (row.failOver())
         {
-            case DEFAULT -> row.load().kind() == Load.Kind.FAIL_OVER ?
-                "each system's default timeouts" : row.profile().label();
+            case DEFAULT ->
+                row.load().kind() == Load.Kind.FAIL_OVER ? "each system's default timeouts" : row.profile().label();
             case EQUAL -> "equal timeouts: 300 ms";
             case FAST -> "tuned: shortest stable timeouts";
         };
     }
 
-    /** Three significant digits: the rounds differ by more than that. */
-    private static String cell(final Load load, final List<Result> its)
+    private String figure(final Case row, final String contender)
     {
-        final Metric metric = Metric.of(load).get(0);
-        final double median = metric.median(its);
-        if (Double.isNaN(median))
+        final Metric metric = Metric.forLoad(row.load()).get(0);
+        final double median = results.median(metric, row, contender);
+        return switch (metric)
         {
-            return " |";
-        }
-        final String figure = switch (metric)
-        {
-            case P50 -> rounded(median / 1000) + " ms";
-            case RECOVERY -> rounded(median / 1000) + " s";
-            default -> rounded(median);
+            case P50 -> rounded(median / 1000, " ms");
+            case RECOVERY -> rounded(median / 1000, " s");
+            default -> rounded(median, "");
         };
-        return " " + figure + " |";
     }
 
-    private static String rounded(final double number)
+    /** Three significant digits, because the rounds differ by more than that. Empty for NaN. */
+    private static String rounded(final double number, final String unit)
     {
+        if (Double.isNaN(number))
+        {
+            return "";
+        }
         final BigDecimal rounded = BigDecimal.valueOf(number).round(new MathContext(3));
-        return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
+        return format("%,." + Math.max(0, rounded.scale()) + "f", rounded) + unit;
+    }
+
+    /** Medians with their ranges, and the ratios of the first contender to each other one. */
+    String ranges()
+    {
+        final List<String> others = results.contenders().stream().skip(1).toList();
+        final StringBuilder table =
+            new StringBuilder(header("", results.contenders(), others.stream().map(name -> "of " + name).toList()));
+        for (final Case row : results.cases())
+        {
+            for (final Metric metric : Metric.forLoad(row.load()))
+            {
+                final double first = results.median(metric, row, results.contenders().get(0));
+                final List<String> ratios = others.stream().map(name -> first / results.median(metric, row, name))
+                    .map(ratio -> Double.isFinite(ratio) ? format("**%.2f**", ratio) : "").toList();
+                table.append(
+                    row(row.describe() + ": " + metric.title, perContender(name -> range(metric, row, name)), ratios));
+            }
+        }
+        return table.toString();
+    }
+
+    private String range(final Metric metric, final Case row, final String contender)
+    {
+        final DoubleSummaryStatistics rounds =
+            results.of(row, contender).stream().mapToDouble(metric::of).summaryStatistics();
+        return metric.toText(results.median(metric, row, contender)) + (rounds.getCount() < 2 ? "" :
+            " (" + metric.toText(rounds.getMin()) + " to " + metric.toText(rounds.getMax()) + ")");
     }
 
     /** CPU time by role, and the allocation of the member that allocates most. */
     String costs()
     {
-        final StringBuilder rows = new StringBuilder();
-        for (final Case row : cases)
-        {
-            for (final String name : contenders)
-            {
-                final List<Result> its = Table.of(row, name, results);
-                if (!its.isEmpty() && row.load().kind() != Load.Kind.FAIL_OVER)
-                {
-                    rows.append("| ").append(row.describe()).append(" | ").append(name).append(" |");
-                    for (final ProcessUse.Role role : ProcessUse.Role.values())
-                    {
-                        rows.append(String.format(Locale.ROOT, " %.2f + %.2f |",
-                            micros(its, role, CpuTime::userNs), micros(its, role, CpuTime::systemNs)));
-                    }
-                    rows.append(' ').append(Metric.ALLOCATION.format(Metric.ALLOCATION.median(its))).append(" |\n");
-                }
-            }
-        }
+        final String rows = results.inTableOrder().filter(each -> !each.processes().isEmpty())
+            .map(each -> costs(each.row(), each.spec().contender())).distinct().collect(Collectors.joining());
         return rows.isEmpty() ? "" :
-            "| User + system, us | | Leader | A follower | A client | Bytes allocated by a member |\n" +
-            "|---|---|---|---|---|---|\n" + rows;
+            header("User + system, us", "", "Leader", "A follower", "A client", "Bytes allocated by a member") + rows;
     }
 
-    private static double micros(final List<Result> its, final ProcessUse.Role role, final ToLongFunction<CpuTime> part)
+    private String costs(final Case row, final String contender)
     {
-        return Metric.medianOfSorted(its.stream()
-            .mapToDouble(result -> result.processes().stream()
-                .filter(each -> each.role() == role)
-                .mapToDouble(each -> result.microsPerCommand(part.applyAsLong(each.cpu())))
-                .average().orElse(0))
-            .sorted().toArray());
+        final List<Result> rounds = results.of(row, contender);
+        final List<String> cpu = Stream.of(ProcessUse.Role.values()).map(role ->
+            format("%.2f + %.2f", micros(rounds, role, CpuTime::userNs), micros(rounds, role, CpuTime::systemNs)))
+            .toList();
+        return row(row.describe(), contender, cpu,
+            Metric.ALLOCATION.toText(results.median(Metric.ALLOCATION, row, contender)));
+    }
+
+    private static double micros(
+        final List<Result> rounds, final ProcessUse.Role role, final ToLongFunction<CpuTime> part)
+    {
+        return Metric.median(rounds, result -> result.processes().stream().filter(each -> each.role() == role)
+            .mapToDouble(each -> result.perCommand(part.applyAsLong(each.cpu())) / 1e3).average().orElse(0));
     }
 }

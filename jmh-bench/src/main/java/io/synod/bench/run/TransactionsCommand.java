@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,25 +13,15 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.bench.load.Load;
-import io.synod.bench.load.RunSpec;
-import io.synod.bench.synod.StoreContender;
-import io.synod.bench.system.ClusterSetup;
-import io.synod.bench.system.Contender;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
-import io.synod.protocol.ConfigException;
 import io.synod.store.KeyValue;
 import io.synod.store.Store;
 import io.synod.transactions.AsyncTransaction;
@@ -43,10 +30,9 @@ import io.synod.transactions.PartitionedStore;
 /** Compares transactions across logs with the same work in one log. */
 @Command(
     name = "transactions",
-    mixinStandardHelpOptions = true,
     description = "Compares transactions and atomic appends with writes to one log: latency, throughput, contended " +
     "keys, and the delays from a snapshot read, a backup and a killed member. Use --forced for the default durability.")
-final class TransactionsCommand implements Callable<Integer>
+final class TransactionsCommand extends ClusterScenario
 {
     private static final int PARTITIONS = 8;
     private static final int KEYS = 10_000;
@@ -54,12 +40,6 @@ final class TransactionsCommand implements Callable<Integer>
     private static final int HOT_CLIENTS = 100;
     private static final int HOT_KEYS = 10;
     private static final byte[] VALUE = new byte[100];
-
-    @Spec
-    private CommandSpec spec;
-
-    @Mixin
-    private ClusterOptions options;
 
     @Option(names = "--seconds", defaultValue = "5", description = "Length of each run (default: ${DEFAULT-VALUE}).")
     private double seconds;
@@ -79,51 +59,28 @@ final class TransactionsCommand implements Callable<Integer>
         description = "Keys that a snapshot read scans (default: ${DEFAULT-VALUE}).")
     private int scanKeys;
 
-    private final StringBuilder report = new StringBuilder();
-
     @Override
-    public Integer call() throws Exception
+    void run() throws Exception
     {
-        options.check();
-        if (!(seconds > 0 && seconds <= 3_600 && warmUpSeconds >= 0 && warmUpSeconds <= 3_600))
-        {
-            throw new ConfigException("--seconds must be in (0, 3600], and --warm-up in [0, 3600]");
-        }
-        if (!List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "scan", "backup", "kill")
-            .containsAll(only))
-        {
-            throw new ConfigException("--only=" + String.join(",", only) + " names an unknown run: see --help");
-        }
-        if (scanKeys < 1_000 || scanKeys > 100_000_000)
-        {
-            throw new ConfigException("--scan-keys must be in [1000, 100000000]");
-        }
+        require(seconds > 0 && seconds <= 3_600, "--seconds=" + seconds + " must be in (0, 3600]");
+        requireRange("--warm-up", warmUpSeconds, 0, 3_600);
+        requireRange("--scan-keys", scanKeys, 1_000, 100_000_000);
+        require(List.of("put", "one", "two", "transfer", "append", "atomic", "hot", "scan", "backup", "kill")
+            .containsAll(only), "--only=" + String.join(",", only) + " names an unknown run: see --help");
         final Map<String, String> settings = new HashMap<>(Profile.DEFAULT.settings());
         settings.put("namedLogs", "true");
         settings.putAll(options.settings());
-        final ClusterSetup setup = new ClusterSetup(options.members(),
-            FreePorts.find(options.members() * ClusterSetup.PORTS), options.out().resolve("store"), options.isForced(),
-            options.mtuLength(), ClusterSetup.FailOver.DEFAULT, settings);
-        final Contender contender = options.classPaths().load("store");
-        RunDirectory.create(setup.directory());
-        try (Processes processes = new Processes(new RunSpec("store", Load.closed(VALUE.length, 0, 1), setup),
-            contender, options.plainJvmOptions(), options.classPaths().of("store")))
+        onCluster("store", settings, options.plainJvmOptions(), cluster ->
         {
-            processes.startMembers();
-            try (SynodClient client = StoreContender.connectClient(setup); Store store = Store.on(client))
+            cluster.client().awaitLeader(Duration.ofMinutes(1));
+            try (Store store = Store.on(cluster.client()))
             {
-                measure(client, store, processes, setup);
+                measure(cluster, cluster.client(), store);
             }
-        }
-        IoUtil.delete(setup.directory().toFile(), false);
-        say("%n%s; %s. `%s`", Report.machine(), contender.settings(setup), Report.command(spec));
-        Files.writeString(options.out().resolve("report.md"), report);
-        return 0;
+        });
     }
 
-    private void measure(
-        final SynodClient client, final Store store, final Processes processes, final ClusterSetup setup)
-        throws Exception
+    private void measure(final Cluster cluster, final SynodClient client, final Store store) throws Exception
     {
         final PartitionedStore single = PartitionedStore.create(client.logs(), "single", LogOptions.defaults()).get();
         final PartitionedStore eight = PartitionedStore.create(client.logs(), "eight", LogOptions.defaults(),
@@ -146,13 +103,13 @@ final class TransactionsCommand implements Callable<Integer>
         }
         if (isWanted("backup"))
         {
-            say("%n%s", new BackupPause(setup).measure("eight", two));
+            say("%n%s", new BackupPause(cluster.setup).measure("eight", two));
         }
-        if (isWanted("kill") && options.members() > 1)
+        if (isWanted("kill") && options.members > 1)
         {
             final ClosedLoops loops = new ClosedLoops(32, 0, 1 + seconds, two);
-            processes.members().get(0).letRun(Duration.ofSeconds(1));
-            processes.members().get(0).kill();
+            cluster.members.get(0).letRun(Duration.ofSeconds(1));
+            cluster.members.get(0).kill();
             say("%nA member is killed with 32 transactions in flight: the longest takes %,.0f ms.",
                 loops.await().longestMs());
         }
@@ -236,14 +193,5 @@ final class TransactionsCommand implements Callable<Integer>
             tx.put(first, right.map(KeyValue::value).orElse(VALUE));
             tx.put(second, left.map(KeyValue::value).orElse(VALUE));
         });
-    }
-
-    @SuppressWarnings("AnnotateFormatMethod")
-    private void say(final String format, final Object... values)
-    {
-        final String line = String.format(Locale.ROOT, format, values);
-        report.append(line).append('\n');
-        spec.commandLine().getOut().println(line);
-        spec.commandLine().getOut().flush();
     }
 }

@@ -1,75 +1,53 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.bench.load.Load;
-import io.synod.bench.synod.WatcherMain;
-import io.synod.protocol.ConfigException;
+import io.synod.bench.synod.StoreContender;
+import io.synod.store.KeyRange;
+import io.synod.store.Store;
 
-/** Measures how many watches affect the rate of puts. */
 @Command(
-    name = "watches", mixinStandardHelpOptions = true,
-    description = "Measures store puts with and without another process that has a watch on each key. One watch's " +
-    "listener blocks forever. Synod only.")
-final class WatchesCommand extends SynodCommand
+    name = "watches",
+    description = "Measures store puts with and without another client that has a watch on each key. One watch's " +
+        "listener blocks forever. Synod only.")
+final class WatchesCommand extends LoadedScenario
 {
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(2);
-
-    @Mixin
-    private LoadOptions options;
-
-    @Option(names = "--watches", defaultValue = "10000",
-        description = "Number of watches, all in one process (default: ${DEFAULT-VALUE}).")
-    private int watches;
+    @Option(names = "--watches", description = "Number of watches, all in one process (default: ${DEFAULT-VALUE}).")
+    private int watches = 10_000;
 
     @Override
-    String contender()
+    void run() throws Exception
     {
-        return "store";
+        requirePositive("--watches", watches);
+        underLoad("store", unused ->
+        {
+            say("- puts/s without watches: %,.0f", sampleRate());
+            measureWithWatches();
+            cluster.closeClient();
+            say("- afterwards: %,.0f", sampleRate());
+        });
     }
 
-    @Override
-    Load load()
+    private void measureWithWatches() throws Exception
     {
-        if (watches < 1)
+        final LongAdder delivered = new LongAdder();
+        final CompletableFuture<Void> end = new CompletableFuture<>();
+        try (Store store = Store.on(cluster.client()))
         {
-            throw new ConfigException("--watches=" + watches + " must be >= 1");
-        }
-        return options.load();
-    }
-
-    @Override
-    String measure(final Launch launch) throws IOException
-    {
-        try (Processes processes = launch.processes())
-        {
-            final Child client = processes.startLoad(options.warmUpSeconds());
-            final DecidedRate rate = new DecidedRate(launch.spec().setup(), processes.awaitLeader());
-            final double before = rate.over(options.seconds(), client);
-
-            final Child watcher = processes.startOther(WatcherMain.class, "watches", Integer.toString(watches));
-            watcher.await("READY", Processes.START_LIMIT);
-            client.letRun(SETTLE_TIME);
-            final double with = rate.over(options.seconds(), client);
-            watcher.tell("STOP");
-            final String told = watcher.await(WatcherMain.TOLD, Processes.START_LIMIT);
-
-            watcher.close();
-            final double after = rate.over(options.seconds(), client);
-            client.kill();
-            return String.format(
-                Locale.ROOT, "%s, %,d watches, one of them never read:%n%n| | |%n|---|---|%n" +
-                    "| puts a second without them, before and after | %,.0f, %,.0f |%n| puts a second with them | " +
-                    "%,.0f |%n| changes delivered | %,d |%n",
-                load().describe(), watches, before, after, with,
-                Long.parseLong(told.substring(WatcherMain.TOLD.length())));
+            CompletableFuture.allOf(IntStream.range(0, watches)
+                .mapToObj(index -> store.watch(KeyRange.of(StoreContender.key(index)), 0,
+                    index == 0 ? changes -> end.join() : changes -> delivered.add(changes.size())).started())
+                .toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
+            writer.letRun(SETTLING);
+            say("- with %,d watches: %,.0f; changes delivered: %,d", watches, sampleRate(), delivered.sum());
+            end.complete(null);
         }
     }
 }

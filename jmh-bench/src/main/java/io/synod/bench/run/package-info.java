@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The {@code synod bench} command: runs whole clusters under load, one after the other, and reports the results.
+ * The {@code synod bench} command. Each subcommand is a {@code Scenario}, which checks options and prints results. It
+ * starts processes through {@code Cluster}, in one of these ways:
+ * <ul>
+ * <li>a {@code LoadCommand} lists loads, which client processes run against each contender;
+ * <li>a {@code ClusterScenario} runs its own measurement on a cluster;
+ * <li>a {@code LoadedScenario} does so while a client process keeps the cluster busy.
+ * </ul>
  *
- * <p>May import {@code floor}, {@code load}, {@code network}, {@code pause} and {@code system}; for measurements of
- * Synod alone, also {@code synod}.
+ * <p>May import all other packages of this module.
  */
 package io.synod.bench.run;

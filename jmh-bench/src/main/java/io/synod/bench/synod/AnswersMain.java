@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.synod;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -15,8 +14,8 @@ import org.HdrHistogram.Histogram;
 import io.synod.Consistency;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
+import io.synod.bench.load.Load;
 import io.synod.bench.load.RunSpec;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.recipes.Acquirable;
 import io.synod.recipes.DistributedLock;
@@ -25,13 +24,10 @@ import io.synod.store.Store;
 
 /**
  * Measures appends, submits and queries from one thread, with futures and with polling. It runs each kind for some
- * seconds, both one at a time and with many in flight, and prints a line for each.
+ * seconds, both one at a time and with many in flight, and prints the cells of a table row for each.
  */
 public final class AnswersMain
 {
-    /** Prefix of a result line: the kind, the median and p99 latency in nanoseconds, and the rate per second. */
-    public static final String ROW = "ROW ";
-
     /** All kinds, in the order in which they are measured. */
     public static final List<String> KINDS = List.of(
         "append", "produce", "submit", "query-linearizable", "query-local",
@@ -50,61 +46,21 @@ public final class AnswersMain
     {
     }
 
-    /** Acquires and releases uncontended locks in turn. */
-    private static final class Locking implements Requests.Sender
-    {
-        private final List<Acquirable> locks;
-        private int next;
-
-        private Locking(final Store store)
-        {
-            locks = IntStream.range(0, 2 * WINDOW).mapToObj(i -> DistributedLock.of(store, "bench-" + i)).toList();
-        }
-
-        @Override
-        public CompletableFuture<?> send()
-        {
-            next = (next + 1) % locks.size();
-            return locks.get(next).acquireAsync().thenCompose(HeldLock::release);
-        }
-    }
-
-    /** Appends through a producer with a stable identity. */
-    private static final class Producing implements Requests.Sender
-    {
-        private final LogProducer producer;
-        private final byte[] command;
-        private long number;
-
-        private Producing(final LogProducer producer, final byte[] command)
-        {
-            this.producer = producer;
-            this.command = command;
-            number = producer.lastNumber();
-        }
-
-        @Override
-        public CompletableFuture<?> send() throws InterruptedException
-        {
-            return producer.append(++number, command);
-        }
-    }
-
-    /** What was measured of one kind. */
+    /** The measurements of one kind. */
     private static final class Figures
     {
-        private final Requests requests;
+        private final Calls requests;
         private final Histogram times = new Histogram(LONGEST_NS, 3);
         private final List<Long> rates = new ArrayList<>();
 
-        private Figures(final Requests requests)
+        private Figures(final Calls requests)
         {
             this.requests = requests;
         }
 
         private void measure() throws InterruptedException, ExecutionException
         {
-            // Its connection may have to be opened, or opened again.
+            // The first request is not timed, because it may have to open a connection.
             requests.send(1);
             one(requests, times);
             rates.add(many(requests));
@@ -117,28 +73,41 @@ public final class AnswersMain
         }
     }
 
-    /**
-     * Arguments: the file that {@link RunSpec#write} wrote, then the kinds.
-     *
-     * @throws ExecutionException if a request fails.
-     */
+    /** The arguments are a {@link Load} and the kinds, all separated by commas, and a {@link RunSpec}. */
     public static void main(final String[] args) throws InterruptedException, ExecutionException
     {
-        final RunSpec spec = RunSpec.read(Path.of(args[0]));
-        final List<String> kinds = List.of(args).subList(1, args.length);
-        final byte[] text = new byte[spec.load().payload()];
-        try (SynodClient client =
-            SynodClient.connect(ClientConfig.load(SynodContender.clientProperties(spec.setup())));
-            Store store = Store.on(client))
+        final List<String> words = List.of(args[0].split(",", -1));
+        final Load load = Load.parse(words.get(0));
+        final List<String> kinds = words.subList(1, words.size());
+        final byte[] text = new byte[load.payload()];
+        try (SynodClient client = SynodContender.newClient(RunSpec.parse(args).setup()); Store store = Store.on(client))
         {
-            measure(client, store, kinds, text, spec.load().warmUpSeconds());
-            final List<Figures> figures = measure(client, store, kinds, text, spec.load().seconds());
+            measure(client, store, kinds, text, load.warmUpSeconds());
+            final List<Figures> figures = measure(client, store, kinds, text, load.seconds());
             for (int i = 0; i < kinds.size(); i++)
             {
-                System.out.println(ROW + kinds.get(i) + " " + figures.get(i).times.getValueAtPercentile(50) + " " +
-                    figures.get(i).times.getValueAtPercentile(99) + " " + figures.get(i).medianRate());
+                final Histogram times = figures.get(i).times;
+                System.out.printf(Locale.ROOT, "%s | %,.0f | %,.0f | %,d |%n", kinds.get(i),
+                    times.getValueAtPercentile(50) / 1e3, times.getValueAtPercentile(99) / 1e3,
+                    figures.get(i).medianRate());
             }
         }
+    }
+
+    /** Acquires and releases uncontended locks in turn. */
+    private static Calls.Sender locking(final Store store)
+    {
+        final List<Acquirable> locks =
+            IntStream.range(0, 2 * WINDOW).mapToObj(i -> DistributedLock.of(store, "bench-" + i)).toList();
+        final long[] count = { 0 };
+        return () -> locks.get((int)(++count[0] % locks.size())).acquireAsync().thenCompose(HeldLock::release);
+    }
+
+    /** Appends through a producer with a stable identity. */
+    private static Calls.Sender producing(final LogProducer producer, final byte[] command)
+    {
+        final long[] number = { producer.lastNumber() };
+        return () -> producer.append(++number[0], command);
     }
 
     private static List<Figures> measure(
@@ -158,26 +127,26 @@ public final class AnswersMain
         return figures;
     }
 
-    private static Requests open(final OrderedLog log, final Store store, final String kind, final byte[] text)
+    private static Calls open(final OrderedLog log, final Store store, final String kind, final byte[] text)
     {
         return switch (kind)
         {
-            case "append" -> new Requests.OfFutures(() -> log.append(text));
-            case "produce" -> new Requests.OfFutures(new Producing(log.openProducer("bench").join(), text));
-            case "submit" -> new Requests.OfFutures(() -> log.submit(text));
-            case "query-linearizable" -> new Requests.OfFutures(() -> log.query(text, Consistency.LINEARIZABLE));
-            case "query-local" -> new Requests.OfFutures(() -> log.query(text, Consistency.LOCAL));
-            case "polled-append" -> PolledRequests.ofCommands(log, text);
-            case "polled-query-linearizable" -> PolledRequests.ofQueries(log, text, Consistency.LINEARIZABLE);
-            case "polled-query-local" -> PolledRequests.ofQueries(log, text, Consistency.LOCAL);
-            case "put" -> new Requests.OfFutures(() -> store.put("bench", text));
-            case "get" -> new Requests.OfFutures(() -> store.get("bench"));
-            case "lock-and-release" -> new Requests.OfFutures(new Locking(store));
+            case "append" -> new Calls.OfFutures(() -> log.append(text));
+            case "produce" -> new Calls.OfFutures(producing(log.openProducer("bench").join(), text));
+            case "submit" -> new Calls.OfFutures(() -> log.submit(text));
+            case "query-linearizable" -> new Calls.OfFutures(() -> log.query(text, Consistency.LINEARIZABLE));
+            case "query-local" -> new Calls.OfFutures(() -> log.query(text, Consistency.LOCAL));
+            case "polled-append" -> PolledCalls.ofCommands(log, text);
+            case "polled-query-linearizable" -> PolledCalls.ofQueries(log, text, Consistency.LINEARIZABLE);
+            case "polled-query-local" -> PolledCalls.ofQueries(log, text, Consistency.LOCAL);
+            case "put" -> new Calls.OfFutures(() -> store.put("bench", text));
+            case "get" -> new Calls.OfFutures(() -> store.get("bench"));
+            case "lock-and-release" -> new Calls.OfFutures(locking(store));
             default -> throw new IllegalArgumentException("there is no kind " + kind + ": " + KINDS);
         };
     }
 
-    private static void one(final Requests requests, final Histogram times)
+    private static void one(final Calls requests, final Histogram times)
         throws InterruptedException, ExecutionException
     {
         long beginNs = System.nanoTime();
@@ -192,7 +161,7 @@ public final class AnswersMain
     }
 
     /** Returns the rate per second with a full window. */
-    private static long many(final Requests requests) throws InterruptedException, ExecutionException
+    private static long many(final Calls requests) throws InterruptedException, ExecutionException
     {
         final long beginNs = System.nanoTime();
         final long endNs = beginNs + TURN_NS;

@@ -2,7 +2,6 @@
 package io.synod.bench.synod;
 
 import java.io.OutputStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,7 +26,7 @@ public final class ConsumerMain
     {
     }
 
-    /** The argument is the file that {@link RunSpec#write} wrote. */
+    /** The arguments are an unused one and a {@link RunSpec}. */
     public static void main(final String[] args) throws Exception
     {
         final ConsumerOptions options = OPTIONS.withListener(new AssignmentListener()
@@ -38,7 +37,7 @@ public final class ConsumerMain
                 System.out.println(ASSIGNED);
             }
         });
-        try (SynodClient client = SynodContender.newClient(RunSpec.read(Path.of(args[0])).setup()))
+        try (SynodClient client = SynodContender.newClient(RunSpec.parse(args).setup()))
         {
             final TopicListener listener =
                 Topics.on(client.logs()).open(TOPIC).get().listen(options, Codec.bytes(), record -> {});

@@ -8,11 +8,10 @@ import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.store.StoreMachine;
 
-/** Synod's store of keys and values, as programs use it. Takes the same options as Synod. */
+/** Synod's key-value store, through its API of futures. Takes the same options as Synod. */
 public final class StoreContender implements Contender
 {
     private final SynodContender synod = new SynodContender();
@@ -38,20 +37,20 @@ public final class StoreContender implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId)
     {
-        return SynodContender.startMember(setup, memberId, new StoreMachine());
+        return SynodContender.asMember(SynodContender.launch(setup, memberId, new StoreMachine()), memberId, null);
     }
 
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
-        return new StoreLoadClient(connectClient(setup), Boolean.parseBoolean(setup.options().get(READS)));
+        final SynodClient client = SynodContender.newClient(setup);
+        client.awaitLeader(Duration.ofMinutes(1));
+        return new StoreLoadClient(client, Boolean.parseBoolean(setup.options().get(READS)));
     }
 
-    /** Connects a client to the cluster, and waits for a leader. */
-    public static SynodClient connectClient(final ClusterSetup setup) throws InterruptedException
+    /** The key that the command with this number uses. */
+    public static String key(final long number)
     {
-        final SynodClient log = SynodClient.connect(ClientConfig.load(SynodContender.clientProperties(setup)));
-        log.awaitLeader(Duration.ofMinutes(1));
-        return log;
+        return "bench/" + number % StoreLoadClient.KEYS;
     }
 }

@@ -39,13 +39,8 @@ final class StoreLoadClient implements Client
         this.log = log;
         this.isReading = isReading;
         store = Store.on(log);
-        CompletableFuture.allOf(IntStream.range(0, KEYS).mapToObj(i -> store.put(key(i), FIRST_VALUE))
+        CompletableFuture.allOf(IntStream.range(0, KEYS).mapToObj(i -> store.put(StoreContender.key(i), FIRST_VALUE))
             .toArray(CompletableFuture[]::new)).join();
-    }
-
-    static String key(final long number)
-    {
-        return "bench/" + number % KEYS;
     }
 
     @Override
@@ -55,7 +50,8 @@ final class StoreLoadClient implements Client
         {
             return false;
         }
-        calls.add(new Call(number, isReading ? store.get(key(number)) : store.put(key(number), copy(command, length))));
+        final String key = StoreContender.key(number);
+        calls.add(new Call(number, isReading ? store.get(key) : store.put(key, copy(command, length))));
         return true;
     }
 

@@ -4,7 +4,11 @@ package io.synod.bench.synod;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.StringJoiner;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.agrona.CloseHelper;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.bench.system.Client;
@@ -29,8 +33,6 @@ public final class SynodContender implements Contender
     /** An option of the setup: if it is present, each member serves HTTP on the port after its own. */
     public static final String HTTP = "bench.http";
 
-    private static final String TRANSPORT = "transport.";
-
     @Override
     public String name()
     {
@@ -54,43 +56,25 @@ public final class SynodContender implements Contender
     public String settings(final ClusterSetup setup)
     {
         final Properties properties = memberProperties(setup, 0);
-        properties.remove("members");
-        properties.remove("memberId");
-        properties.remove("dataDirectory");
-        final StringJoiner settings = new StringJoiner(", ");
-        properties.stringPropertyNames().stream().sorted()
-            .forEach(name -> settings.add(name + "=" + properties.getProperty(name)));
-        return settings.toString();
+        properties.keySet().removeAll(Set.of("members", "memberId", "dataDirectory"));
+        return properties.stringPropertyNames().stream().sorted()
+            .map(name -> name + "=" + properties.getProperty(name)).collect(Collectors.joining(", "));
     }
 
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId)
     {
         final int mebibytes = Integer.parseInt(setup.options().getOrDefault(STATE, "0"));
-        return startMember(setup, memberId, mebibytes == 0 ? null : new PagedState(mebibytes));
+        return asMember(launch(setup, memberId, mebibytes == 0 ? null : new PagedState(mebibytes)), memberId, null);
     }
 
-    /** Starts a member with a state machine; null for none. */
-    static Member startMember(final ClusterSetup setup, final int memberId, final ReplicatedStateMachine machine)
+    /** Wraps a node, and the gateway in front of it if that is not null. */
+    public static Member asMember(final SynodNode node, final int memberId, final AutoCloseable gateway)
     {
-        final SynodNode node = launch(setup, memberId, machine);
-        return new Member()
-        {
-            @Override
-            public boolean isLeader()
-            {
-                return node.leaderMemberId() == memberId;
-            }
-
-            @Override
-            public void close()
-            {
-                node.close();
-            }
-        };
+        return Member.of(() -> node.leaderMemberId() == memberId, () -> CloseHelper.closeAll(gateway, node));
     }
 
-    /** Starts a member as this contender does, for another one that is built on it. The machine may be null. */
+    /** Starts a node with the options of a setup. The state machine may be null. */
     public static SynodNode launch(
         final ClusterSetup setup, final int memberId, final ReplicatedStateMachine machine)
     {
@@ -100,47 +84,32 @@ public final class SynodContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup)
     {
-        return SynodLoadClient.connect(ClientConfig.load(clientProperties(setup)));
+        return SynodLoadClient.connect(newClient(setup));
     }
 
     /** Connects a client to the whole cluster. */
     public static SynodClient newClient(final ClusterSetup setup)
     {
-        return SynodClient.connect(ClientConfig.load(clientProperties(setup)));
+        return SynodClient.connect(clientConfig(setup, IntStream.range(0, setup.members())));
     }
 
-    /** The options of a client of the whole cluster. */
-    static Properties clientProperties(final ClusterSetup setup)
-    {
-        return clientProperties(setup, members(setup));
-    }
-
-    /** The options of a client that connects to this member only. */
-    static Properties clientProperties(final ClusterSetup setup, final int memberId)
-    {
-        return clientProperties(setup, member(setup, memberId));
-    }
-
-    private static Properties clientProperties(final ClusterSetup setup, final String members)
+    /** The options of a client that connects to these members. */
+    public static ClientConfig clientConfig(final ClusterSetup setup, final IntStream memberIds)
     {
         final Properties properties = new Properties();
-        properties.setProperty("members", members);
+        properties.setProperty("members", members(setup, memberIds));
         properties.setProperty("transport.loopbackMtuLength", Integer.toString(setup.mtuLength()));
-        setup.options().forEach((name, value) ->
-        {
-            if (name.startsWith(TRANSPORT) || "keys".equals(name))
-            {
-                properties.setProperty(name, value);
-            }
-        });
-        return properties;
+        setup.options().entrySet().stream()
+            .filter(option -> option.getKey().startsWith("transport.") || "keys".equals(option.getKey()))
+            .forEach(option -> properties.setProperty(option.getKey(), option.getValue()));
+        return ClientConfig.load(properties);
     }
 
     private static Properties memberProperties(final ClusterSetup setup, final int memberId)
     {
         final Properties properties = new Properties();
         properties.setProperty("memberId", Integer.toString(memberId));
-        properties.setProperty("members", members(setup));
+        properties.setProperty("members", members(setup, IntStream.range(0, setup.members())));
         properties.setProperty("dataDirectory", setup.directoryOf(memberId).toString());
         properties.setProperty("durability", setup.isForced() ? "FLUSHED" : "WRITTEN");
         properties.setProperty("idleMode", "YIELD");
@@ -158,23 +127,12 @@ public final class SynodContender implements Contender
             properties.setProperty("http", "127.0.0.1:" + (setup.port(memberId) + 1));
         }
         properties.putAll(setup.options());
-        properties.remove(STATE);
         properties.keySet().removeIf(name -> name.toString().startsWith("bench."));
         return properties;
     }
 
-    private static String members(final ClusterSetup setup)
+    private static String members(final ClusterSetup setup, final IntStream memberIds)
     {
-        final StringJoiner members = new StringJoiner(",");
-        for (int i = 0; i < setup.members(); i++)
-        {
-            members.add(member(setup, i));
-        }
-        return members.toString();
-    }
-
-    private static String member(final ClusterSetup setup, final int memberId)
-    {
-        return memberId + "=127.0.0.1:" + setup.port(memberId);
+        return memberIds.mapToObj(id -> id + "=127.0.0.1:" + setup.port(id)).collect(Collectors.joining(","));
     }
 }

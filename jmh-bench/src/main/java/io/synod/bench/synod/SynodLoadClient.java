@@ -12,7 +12,6 @@ import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.bench.system.Client;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 
 /** A client of Synod: one connection with one appender. */
@@ -31,9 +30,9 @@ final class SynodLoadClient implements Client, AckHandler
         appender = client.newAppender();
     }
 
-    static SynodLoadClient connect(final ClientConfig config)
+    static SynodLoadClient connect(final SynodClient client)
     {
-        final SynodLoadClient connected = new SynodLoadClient(SynodClient.connect(config));
+        final SynodLoadClient connected = new SynodLoadClient(client);
         final IdleStrategy idle = new YieldingIdleStrategy();
         final long deadlineNs = System.nanoTime() + CONNECT_NS;
         while (!connected.appender.isConnected())
@@ -70,9 +69,9 @@ final class SynodLoadClient implements Client, AckHandler
     }
 
     @Override
-    public int poll(final Acks toTell)
+    public int poll(final Acks listener)
     {
-        acks = toTell;
+        acks = listener;
         return appender.poll(this);
     }
 

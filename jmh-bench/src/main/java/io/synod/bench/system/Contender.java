@@ -2,6 +2,8 @@
 package io.synod.bench.system;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
 
 /**
  * A replicated system that can be put under load: how to run one member, and how to connect a client. Found by
@@ -11,6 +13,13 @@ public interface Contender
 {
     /** An option of the setup: {@code true} if clients read what they have written once, instead of writing. */
     String READS = "bench.reads";
+
+    /** Looks for a contender among the classes of a loader. */
+    static Optional<Contender> find(final String name, final ClassLoader loader)
+    {
+        return ServiceLoader.load(Contender.class, loader).stream().map(ServiceLoader.Provider::get)
+            .filter(each -> each.name().equals(name)).findFirst();
+    }
 
     /** Name on the command line and in the tables: lower case, with hyphens. */
     String name();

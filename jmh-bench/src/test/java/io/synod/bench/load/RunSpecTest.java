@@ -2,8 +2,10 @@
 package io.synod.bench.load;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,16 +23,19 @@ final class RunSpecTest
     @Test
     void processesReadWhatWasWritten()
     {
-        final RunSpec spec = new RunSpec(
-            "synod",
-            new Load(Load.Kind.OPEN, 100, 1024, 12_345.5, 3, 4).withStopped(1),
-            new ClusterSetup(
-                5, 10_000, directory, true, 8192, FailOver.FAST, Map.of("limits.windowSlots", "64")));
-
-        spec.write(directory.resolve("run.properties"));
-
-        assertEquals(spec, RunSpec.read(directory.resolve("run.properties")));
+        final RunSpec spec = new RunSpec("synod", new ClusterSetup(
+            5, 10_000, directory, true, 8192, FailOver.FAST, Map.of("limits.windowSlots", "64", "a", "b=c d")));
+        assertEquals(spec, RunSpec.parse(spec.toArguments("0")));
         assertEquals("synod", spec.loadContender().name());
+
+        final Load load = Load.open(100, 12_345.5, Load.UNTIL_WARM, 4).withStopped(1);
+        assertEquals(load, Load.parse(load.toLine()));
+
+        final Histogram latencies = new Histogram(3);
+        latencies.recordValueWithCount(123_456, 7);
+        final ClientResult result = new ClientResult(7, 1, 2, 0.25, 3, 4, latencies, List.of(-5L, 6L));
+        assertEquals(result, ClientResult.parse(result.toLine()));
+        assertEquals(14, result.plus(result).latencies().getTotalCount());
     }
 
     @Test

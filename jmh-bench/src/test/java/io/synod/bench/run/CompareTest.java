@@ -6,7 +6,6 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 import org.HdrHistogram.Histogram;
@@ -17,9 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-import io.synod.bench.load.RunSpec;
 import io.synod.bench.pause.CpuTime;
-import io.synod.bench.system.ClusterSetup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -29,12 +26,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class CompareTest
 {
     private static final List<String> SYSTEMS = List.of("synod", "aeron-cluster", "aeron");
-    private static final WarmUp WARM = new WarmUp(12, false);
 
     @Test
     void theDefaultOptionsComeFirstAndShareOneCluster()
     {
-        final List<Case> first = Comparison.byCluster(cases()).get(0);
+        final List<Case> first = LoadCommand.byCluster(cases()).get(0);
 
         assertEquals(
             List.of("default options, 100 B, 1024 in flight", "default options, 1024 B, 1024 in flight",
@@ -48,7 +44,7 @@ final class CompareTest
     {
         for (final Case each : cases())
         {
-            final List<String> flags = options().jvmOptions(each.profile());
+            final List<String> flags = new BenchOptions().jvmOptions(each.profile());
             final boolean isTuned = each.describe().startsWith("tuned");
             assertEquals(isTuned, !flags.equals(List.of("-XX:+PerfDisableSharedMem")), each::describe);
             assertEquals(isTuned ? 8192 : 1408, each.mtuLength(), each::describe);
@@ -60,7 +56,7 @@ final class CompareTest
     {
         final List<Case> cases = cases("--warm-up", "2", "--mtu", "4096");
 
-        assertEquals(cases.size(), Comparison.byCluster(cases).size());
+        assertEquals(cases.size(), LoadCommand.byCluster(cases).size());
         assertTrue(cases.stream().allMatch(each -> each.load().warmUpSeconds() <= 6 && each.mtuLength() == 4096));
     }
 
@@ -73,14 +69,14 @@ final class CompareTest
         final List<Result> results = List.of(
             result("synod", plain, 100_000), result("synod", plain, 300_400), result("synod", plain, 900_000),
             result("aeron-cluster", plain, 75_100), result("aeron", plain, 300_400), result("synod", sealed, 150_200));
-        final Summary summary = new Summary(SYSTEMS, cases, results);
+        final Summary summary = new Summary(new Results(SYSTEMS, cases, results));
 
         assertContains("| 100-byte commands per second | default options | 300,000 | 75,100 | 300,000 |\n" +
             "| 1 KiB commands per second | default options | | | |\n", summary.medians(false));
         assertFalse(summary.medians(false).contains("first 10 s"));
         assertContains("| default options, with overrides |", summary.medians(true));
         assertContains("| synod | 2.00 + 1.00 | 0.50 + 0.25 | 1.00 + 0.00 | 4.0 |", summary.costs());
-        final String targets = Targets.table(cases, results);
+        final String targets = Targets.table(summary.results());
         assertContains("| rate relative to aeron-cluster | 4.00 | at least 4.00: holds |", targets);
         assertContains("| rate relative to aeron | 1.00 | at least 1.50: **missed by 33 %** |", targets);
         assertContains("| rate relative to no credentials | 0.50 |", targets);
@@ -95,7 +91,7 @@ final class CompareTest
             result("synod", plain, 300_000, new WarmUp(20, false, 90_000)), result("aeron", plain, 100_000));
 
         assertContains("| 300,000 | | 100,000 |\n| The same in the first 10 s | default options | 90,000 | | |\n",
-            new Summary(SYSTEMS, List.of(plain), results).medians(false));
+            new Summary(new Results(SYSTEMS, List.of(plain), results)).medians(false));
     }
 
     @Test
@@ -119,11 +115,11 @@ final class CompareTest
     @Test
     void aNoisyMeasurementNamesItsCauses()
     {
-        assertEquals("warm-up 12 s", new Conditions(WARM, 0.01, 0.02, 0.03, 0.1).describe());
+        assertEquals("warm-up 12 s", new Conditions(Fixtures.WARM, 0, 0.01, 0.02, 0.03, 0.1).describe());
         assertEquals(
             "warm-up 60 s (limit reached); NOISY: the host stole 8% of the CPU time, other programs used 20% of " +
             "the CPU time, the JIT used 50% of a CPU, the rate varied by 40%",
-            new Conditions(new WarmUp(60, true), 0.08, 0.2, 0.5, 0.4).describe());
+            new Conditions(new WarmUp(60, true, Double.NaN), 0, 0.08, 0.2, 0.5, 0.4).describe());
     }
 
     @Test
@@ -155,30 +151,22 @@ final class CompareTest
 
     private static List<Case> cases(final String... args)
     {
-        return new CompareCommand().cases(options(args));
-    }
-
-    private static BenchOptions options(final String... args)
-    {
-        return CommandLine.populateCommand(new BenchOptions(), args);
+        return CommandLine.populateCommand(new CompareCommand(), args).cases();
     }
 
     private static Result result(final String contender, final Case row, final long perSecond)
     {
-        return result(contender, row, perSecond, WARM);
+        return result(contender, row, perSecond, Fixtures.WARM);
     }
 
     private static Result result(final String contender, final Case row, final long perSecond, final WarmUp warmUp)
     {
         final long acks = perSecond * row.load().seconds();
-        final ClusterSetup setup = new ClusterSetup(3, 10_000, Path.of("nowhere"), row.isForced(), row.mtuLength(),
-            row.failOver(), Map.of(Profile.OPTION, row.profile().name()));
         final List<ProcessUse> uses = List.of(
             new ProcessUse(ProcessUse.Role.LEADER, new CpuTime(2000 * acks, 1000 * acks), 4 * acks),
             new ProcessUse(ProcessUse.Role.FOLLOWER, new CpuTime(400 * acks, 250 * acks), 0),
             new ProcessUse(ProcessUse.Role.FOLLOWER, new CpuTime(600 * acks, 250 * acks), 0),
             new ProcessUse(ProcessUse.Role.CLIENT, new CpuTime(1000 * acks, 0), 9 * acks));
-        return new Result(new RunSpec(contender, row.load(), setup), 1, 1, acks, 0, new Histogram(3), 0,
-            new Conditions(warmUp, 0, 0, 0, 0), 0, 0, 0, uses, List.of());
+        return Fixtures.result(contender, row, acks, new Histogram(3), warmUp, uses);
     }
 }

@@ -14,7 +14,7 @@ final class JmhCommandTest
     void takesWhateverJmhTakes()
     {
         final CommandLine.ParseResult parsed =
-            new CommandLine(new BenchCommand()).parseArgs("jmh", "CodecBenchmark", "-wi", "3", "-prof", "gc");
+            BenchCommand.commandLine().parseArgs("jmh", "CodecBenchmark", "-wi", "3", "-prof", "gc");
 
         assertEquals(List.of("CodecBenchmark", "-wi", "3", "-prof", "gc"), parsed.subcommand().unmatched());
     }

@@ -1,21 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
-import io.synod.bench.load.Load;
-import io.synod.bench.system.ClusterSetup.FailOver;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -40,32 +31,14 @@ final class NoGarbageTest
     @Test
     void commandsLeaveNothingBehindInTheHeaps()
     {
-        final List<String> args = new ArrayList<>(List.of("--out", directory.toString()));
-        for (final String option : List.of(
-            "-XX:+UnlockExperimentalVMOptions", "-XX:+UseEpsilonGC", "-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch"))
-        {
-            args.add("--jvm=" + option);
-        }
-        final Options options = CommandLine.populateCommand(new Options(), args.toArray(String[]::new));
-        final Comparison comparison = new Comparison(
-            options.bench, List.of("synod"), new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-        final Load load = new Load(Load.Kind.WINDOW, 100, 1024, 0, WARM_UP_SECONDS, SECONDS);
-
-        comparison.run(List.of(new Case(load, false, options.bench.mtuLength(), FailOver.DEFAULT)), 1);
-
-        assertEquals(1, comparison.results().size(), "the run has failed: a heap may be used up");
-        final Result result = comparison.results().get(0);
-        final double scale = Math.min(1, result.acks() / MIN_COMMANDS);
+        // The run fails if a heap is used up.
+        final Result result = Fixtures.measure(directory, "throughput", "--warm-up=" + WARM_UP_SECONDS,
+            "--seconds=" + SECONDS, "--jvm=-XX:+UnlockExperimentalVMOptions", "--jvm=-XX:+UseEpsilonGC",
+            "--jvm=-Xms256m", "--jvm=-Xmx256m", "--jvm=-XX:+AlwaysPreTouch").all().get(0);
+        final double scale = Math.min(1, result.clients().acks() / MIN_COMMANDS);
         final double leader = result.allocatedMostPerCommand() * scale;
         final double others = result.allocatedByOthersPerCommand() * scale;
         assertTrue(leader <= MAX_BYTES_OF_LEADER, () -> "one process allocated " + leader + " bytes a command");
         assertTrue(others <= MAX_BYTES_OF_OTHERS, () -> "the others allocated " + others + " bytes a command");
-    }
-
-    /** As a command line gives them. */
-    private static final class Options
-    {
-        @CommandLine.Mixin
-        private BenchOptions bench;
     }
 }

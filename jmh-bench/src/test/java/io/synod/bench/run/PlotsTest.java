@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,9 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.bench.load.Load;
-import io.synod.bench.load.RunSpec;
-import io.synod.bench.system.ClusterSetup;
-import io.synod.bench.system.ClusterSetup.FailOver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -68,13 +64,13 @@ final class PlotsTest
 
     private void write(final Load... loads) throws Exception
     {
-        final List<Case> cases = Stream.of(loads).map(load -> new Case(load, false, 8192, FailOver.DEFAULT)).toList();
+        final List<Case> cases = Stream.of(loads).map(load -> Fixtures.custom(load, false)).toList();
         final List<Result> results = new ArrayList<>();
         for (final Case row : cases)
         {
             SYSTEMS.forEach(name -> results.add(result(name, row, SYSTEMS.indexOf(name) + 1)));
         }
-        Plots.write(out, cases, SYSTEMS, results);
+        Plots.write(out, new Results(SYSTEMS, cases, results));
     }
 
     /** Each is so many times slower than the first. */
@@ -85,10 +81,6 @@ final class PlotsTest
         {
             latencies.recordValueWithCount(times * micros * 1000, 2_000_000_000L / (micros * micros));
         }
-        final ClusterSetup setup = new ClusterSetup(
-            3, 10_000, Path.of("nowhere"), row.isForced(), row.mtuLength(), row.failOver(), Map.of());
-        return new Result(
-            new RunSpec(contender, row.load(), setup), 1, 1, 5_000_000L / times, 0, latencies, 0,
-            new Conditions(new WarmUp(1, false), 0, 0, 0, 0), 0, 2_000_000_000L, 1_000_000_000L, List.of(), List.of());
+        return Fixtures.result(contender, row, 5_000_000L / times, latencies, Fixtures.WARM, List.of());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -41,13 +42,13 @@ final class RealNetworkTest
     private Path directory;
 
     @Test
-    void theLeaderSurvivesSaturationAndAClientSurvivesANewNatMapping()
+    void theLeaderSurvivesSaturationAndAClientSurvivesANewNatMapping() throws IOException
     {
         final Optional<String> obstacle = Rig.obstacle(List.of("nft"));
         assumeTrue(obstacle.isEmpty(), obstacle::get);
         try (Rig rig = Rig.create(directory);
             RigCluster cluster = new RigCluster(
-                new RigProcesses(rig, directory, SMALL_JVM), System.getProperty("java.class.path"), OPTIONS, 0))
+                new RigHosts(rig, directory, SMALL_JVM), System.getProperty("java.class.path"), OPTIONS, 0))
         {
             cluster.start();
             saturate(rig, cluster);

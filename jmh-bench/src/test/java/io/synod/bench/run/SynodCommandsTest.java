@@ -106,7 +106,7 @@ final class SynodCommandsTest
         final String report = report(
             "catchup", "--seconds", "1", "--warm-up", "1", "--rate", "2000", "--commands", "2000");
 
-        assertTrue(report.contains("| it has all |"), report);
+        assertTrue(report.contains("has caught up after"), report);
     }
 
     @Test
@@ -116,7 +116,7 @@ final class SynodCommandsTest
             "endurance", "--seconds", "1", "--times", "2", "--warm-up", "1", "--rate", "2000", "--state", "1");
 
         assertTrue(report.contains("| 2 |"), report);
-        assertTrue(report.contains("had all "), report);
+        assertTrue(report.contains("had recovered "), report);
     }
 
     private String report(final String... words) throws IOException
@@ -130,7 +130,7 @@ final class SynodCommandsTest
             "--out", directory.toString()));
 
         assertEquals(0, command.execute(args.toArray(new String[0])), said::toString);
-        assertFalse(Files.exists(directory.resolve("run-1")), "the journals are left");
+        assertFalse(Files.exists(directory.resolve("synod")), "the journals are left");
         return Files.readString(directory.resolve("report.md"));
     }
 }

@@ -63,8 +63,8 @@ final class BankDemo
     {
         screen.say(cluster.all.size() + " members and " + clients.size() + " clients on this machine, as separate " +
             "processes; journals in " + cluster.directory + (cluster.isTemporary ? ", removed at the end" : ""));
-        cluster.all.forEach(member -> member.options.add("namedLogs=true"));
-        cluster.start();
+        cluster.options.add("namedLogs=true");
+        cluster.launcher.startAll();
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members)))
         {
             open(client);
@@ -183,7 +183,7 @@ final class BankDemo
     {
         screen.event("member " + memberId + " restarts");
         final DemoMember member = cluster.all.get(memberId);
-        member.start();
+        cluster.launcher.start(member.memberId);
         workUntil(() -> member.counter("leaderBallot") != 0);
     }
 
@@ -211,7 +211,7 @@ final class BankDemo
 
     private int fail(final String why)
     {
-        cluster.keep();
+        cluster.launcher.keepDirectory();
         screen.say("FAILED: " + why + "; the logs of members and clients are in " + cluster.directory);
         return Exit.FINDING;
     }

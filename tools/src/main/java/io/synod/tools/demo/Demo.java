@@ -93,7 +93,7 @@ final class Demo
             cluster.members);
         screen.say("journals in " + cluster.directory +
             (cluster.isTemporary ? ", removed at the end" : ""));
-        cluster.start();
+        cluster.launcher.startAll();
         await("a leader is elected", () ->
         {
             idle.idle(0);
@@ -246,7 +246,7 @@ final class Demo
         {
             if (!member.awaitEnd())
             {
-                cluster.keep();
+                cluster.launcher.keepDirectory();
                 screen.say("member " + member.memberId + " did not shut down cleanly:");
                 member.lastWords().forEach(line -> screen.say("  | " + line));
             }
@@ -255,7 +255,7 @@ final class Demo
 
     private int fail(final Failure failure)
     {
-        cluster.keep();
+        cluster.launcher.keepDirectory();
         screen.say(DemoScreen.bold("FAILED: " + failure.getMessage()));
         for (final DemoMember member : cluster.all)
         {

@@ -129,7 +129,7 @@ final class FailOver
     {
         if (!member.isAlive() && nowNs - killedNs >= DEAD_NS)
         {
-            member.start();
+            cluster.launcher.start(member.memberId);
             restartedNs = nowNs;
             target = load.ledger.lastSequence();
             stage = Stage.RESTARTED;

@@ -13,6 +13,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.synod.testkit.ClusterLauncher;
 import io.synod.tools.cli.LineFeed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -56,7 +57,7 @@ final class DemoInputTest
     @Test
     void aSmallMemoryIsNoPlaceForMembers() throws IOException
     {
-        assertEquals(Path.of(System.getProperty("java.io.tmpdir")), DemoCluster.driverBase(1 << 24));
+        assertEquals(Path.of(System.getProperty("java.io.tmpdir")), ClusterLauncher.driverBase(1 << 24));
     }
 
     private static String text(final PipedCommands commands)

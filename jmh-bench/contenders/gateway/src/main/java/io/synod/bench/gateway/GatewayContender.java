@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-import org.agrona.CloseHelper;
-
 import io.synod.bench.etcd.EtcdContender;
 import io.synod.bench.synod.SynodContender;
 import io.synod.bench.system.ClusterSetup;
@@ -38,19 +36,6 @@ public final class GatewayContender extends EtcdContender
         final SynodNode node = SynodContender.launch(setup, memberId, new StoreMachine());
         final EtcdGateway gateway =
             EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId)), node);
-        return new Member()
-        {
-            @Override
-            public boolean isLeader()
-            {
-                return node.leaderMemberId() == memberId;
-            }
-
-            @Override
-            public void close()
-            {
-                CloseHelper.closeAll(gateway, node);
-            }
-        };
+        return SynodContender.asMember(node, memberId, gateway);
     }
 }

@@ -76,21 +76,8 @@ public final class KafkaContender implements Contender
         }
         final KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
         server.startup();
-        return new Member()
-        {
-            /** Every broker leads some partitions. */
-            @Override
-            public boolean isLeader()
-            {
-                return memberId == 0;
-            }
-
-            @Override
-            public void close()
-            {
-                server.shutdown();
-            }
-        };
+        // Every broker leads some partitions, so member 0 stands in for the leader.
+        return Member.of(() -> memberId == 0, server::shutdown);
     }
 
     private static Properties brokerOptions(final ClusterSetup setup, final int memberId)

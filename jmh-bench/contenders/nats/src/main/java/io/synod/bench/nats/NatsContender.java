@@ -59,22 +59,12 @@ public final class NatsContender implements Contender
             new ProcessBuilder("/bin/sh", "-c", DIES_WITH_ITS_INPUT, "sh", program, "-c", config.toString())
                 .directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(directory.resolve("nats.log").toFile()).start();
-        return new Member()
+        // Every server leads some streams, so member 0 stands in for the leader.
+        return Member.of(() -> memberId == 0, () ->
         {
-            /** Every server leads some streams. */
-            @Override
-            public boolean isLeader()
-            {
-                return memberId == 0;
-            }
-
-            @Override
-            public void close()
-            {
-                CloseHelper.quietClose(process.getOutputStream());
-                process.onExit().join();
-            }
-        };
+            CloseHelper.quietClose(process.getOutputStream());
+            process.onExit().join();
+        });
     }
 
     private static String config(final ClusterSetup setup, final int memberId)

@@ -10,8 +10,7 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.agrona.CloseHelper;
-
+import io.synod.bench.synod.SynodContender;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 import io.synod.bench.zookeeper.ZooKeeperContender;
@@ -72,19 +71,6 @@ public final class TreeContender extends ZooKeeperContender
         final SynodNode node = SynodNode.launch(NodeSetup.load(properties), ZooKeeperGateway.host(tree));
         final ZooKeeperGateway gateway = ZooKeeperGateway.start(GatewayConfig.listen(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId))), node, tree);
-        return new Member()
-        {
-            @Override
-            public boolean isLeader()
-            {
-                return node.leaderMemberId() == memberId;
-            }
-
-            @Override
-            public void close()
-            {
-                CloseHelper.closeAll(gateway, node);
-            }
-        };
+        return SynodContender.asMember(node, memberId, gateway);
     }
 }

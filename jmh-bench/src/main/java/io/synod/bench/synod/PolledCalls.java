@@ -12,21 +12,21 @@ import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.Querier;
 
-/** Requests of a thread that polls for the answers itself. */
-abstract class PolledRequests implements Requests
+/** Requests whose responses the sending thread polls for. */
+abstract class PolledCalls implements Calls
 {
     private final IdleStrategy idle = new YieldingIdleStrategy();
     private final AutoCloseable source;
     final DirectBuffer text;
     private int waiting;
 
-    private PolledRequests(final AutoCloseable source, final byte[] text)
+    private PolledCalls(final AutoCloseable source, final byte[] text)
     {
         this.source = source;
         this.text = new UnsafeBuffer(text);
     }
 
-    /** False if there is no room now. */
+    /** Returns false under back pressure. */
     abstract boolean offer();
 
     abstract int poll();
@@ -65,10 +65,10 @@ abstract class PolledRequests implements Requests
         CloseHelper.close(source);
     }
 
-    static Requests ofCommands(final OrderedLog log, final byte[] command)
+    static Calls ofCommands(final OrderedLog log, final byte[] command)
     {
         final Appender appender = log.newAppender();
-        return new PolledRequests(appender, command)
+        return new PolledCalls(appender, command)
         {
             @Override
             boolean offer()
@@ -84,10 +84,10 @@ abstract class PolledRequests implements Requests
         };
     }
 
-    static Requests ofQueries(final OrderedLog log, final byte[] query, final Consistency consistency)
+    static Calls ofQueries(final OrderedLog log, final byte[] query, final Consistency consistency)
     {
         final Querier querier = log.newQuerier();
-        return new PolledRequests(querier, query)
+        return new PolledCalls(querier, query)
         {
             @Override
             boolean offer()

@@ -6,9 +6,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 
 /** Sends requests of one kind from one thread, which waits for an answer or for space in the window. */
-interface Requests extends AutoCloseable
+interface Calls extends AutoCloseable
 {
-    /** Makes futures. */
+    /** Sends one request. */
     @FunctionalInterface
     interface Sender
     {
@@ -25,7 +25,7 @@ interface Requests extends AutoCloseable
     void close();
 
     /** Requests that return futures. */
-    final class OfFutures implements Requests
+    final class OfFutures implements Calls
     {
         private static final int CAPACITY = 1 << 20;
 
@@ -66,7 +66,7 @@ interface Requests extends AutoCloseable
         @Override
         public void close()
         {
-            // The client closes what its futures need.
+            // The client owns the connections.
         }
     }
 }

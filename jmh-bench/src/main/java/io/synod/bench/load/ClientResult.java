@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.load;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Scanner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.DataFormatException;
+
+import org.HdrHistogram.Histogram;
+
+/**
+ * What one client, or the sum of several, has measured under one load.
+ *
+ * @param acks       acknowledgements during the measurement.
+ * @param neverAcked commands that were due, and were never acknowledged.
+ * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
+ * @param allocated  bytes in the client's heap.
+ * @param latencies  in nanoseconds.
+ * @param gapsNs     the start and end of each gap between acknowledgements of at least {@link #MIN_GAP_NS}.
+ */
+public record ClientResult(
+    long acks, long neverAcked, long longestGapNs, double rateSpread, long cpuNs, long allocated, Histogram latencies,
+    List<Long> gapsNs)
+{
+    /** Shorter gaps are normal, and are not recorded. */
+    public static final long MIN_GAP_NS = 5_000_000L;
+
+    /** Combines the results of two clients. */
+    public ClientResult plus(final ClientResult other)
+    {
+        final Histogram both = latencies.copy();
+        both.add(other.latencies);
+        return new ClientResult(
+            acks + other.acks, neverAcked + other.neverAcked, Math.max(longestGapNs, other.longestGapNs),
+            Math.max(rateSpread, other.rateSpread), cpuNs + other.cpuNs, allocated + other.allocated, both,
+            Stream.concat(gapsNs.stream(), other.gapsNs.stream()).toList());
+    }
+
+    String toLine()
+    {
+        final ByteBuffer bytes = ByteBuffer.allocate(latencies.getNeededByteBufferCapacity());
+        final int length = latencies.encodeIntoCompressedByteBuffer(bytes);
+        final String histogram = Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), length));
+        return Stream.concat(
+            Stream.of(acks, neverAcked, longestGapNs, rateSpread, cpuNs, allocated, histogram), gapsNs.stream())
+            .map(Object::toString).collect(Collectors.joining(" "));
+    }
+
+    /** Parses the rest of a client's {@link ClientMain#DONE} line. */
+    public static ClientResult parse(final String line)
+    {
+        final Scanner words = new Scanner(line);
+        try
+        {
+            return new ClientResult(
+                words.nextLong(), words.nextLong(), words.nextLong(), Double.parseDouble(words.next()),
+                words.nextLong(), words.nextLong(),
+                Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(Base64.getDecoder().decode(words.next())), 0),
+                words.tokens().map(Long::valueOf).toList());
+        }
+        catch (final DataFormatException ex)
+        {
+            throw new RunFailure("a client's latencies cannot be read: " + ex.getMessage());
+        }
+    }
+}

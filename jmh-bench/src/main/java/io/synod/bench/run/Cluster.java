@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
+
+import io.synod.bench.aeron.OneThreadDriver;
+import io.synod.bench.load.Child;
+import io.synod.bench.load.ClientMain;
+import io.synod.bench.load.MemberMain;
+import io.synod.bench.load.RunSpec;
+import io.synod.bench.synod.SynodContender;
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.Contender;
+import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
+import io.synod.testkit.ClusterLauncher;
+import io.synod.testkit.JavaProcess;
+import io.synod.testkit.LoopbackPorts;
+
+/** The processes of one system on the loopback address: its members, and the clients that a scenario adds. */
+final class Cluster implements AutoCloseable
+{
+    private static final int FIRST_PORT = 10_000;
+    private static final int PORT_ATTEMPTS = 1000;
+    private static final Duration LEADER_POLL = Duration.ofMillis(5);
+
+    final RunSpec spec;
+    final ClusterSetup setup;
+    final ClusterLauncher<Child> launcher;
+    /** By member id. */
+    final List<Child> members;
+    /** The processes that are not members. */
+    final List<Child> others = new ArrayList<>();
+    private final List<String> flags;
+    private final String classPath;
+    private SynodClient client;
+
+    /** What a scenario does with a running cluster. */
+    interface Measurement
+    {
+        void run(Cluster cluster) throws Exception;
+    }
+
+    private Cluster(final RunSpec spec, final List<String> flags, final String classPath)
+    {
+        this.spec = spec;
+        this.flags = flags;
+        this.classPath = classPath;
+        setup = spec.setup();
+        launcher = new ClusterLauncher<>(setup.members(), setup.directory(), (id, log) -> new Child(log),
+            id -> command(MemberMain.class, Integer.toString(id)));
+        members = launcher.members();
+    }
+
+    /**
+     * Starts the members, runs a measurement, and stops all processes. It then deletes the directory, which may hold
+     * gigabytes of journals. After a failure the directory stays, with the logs.
+     */
+    static void run(
+        final Contender contender, final ClusterSetup setup, final List<String> jvmOptions, final ClassPaths classPaths,
+        final Measurement measurement) throws Exception
+    {
+        requireNew(setup.directory());
+        try (Cluster cluster = new Cluster(
+            new RunSpec(contender.name(), setup), flags(jvmOptions, contender), classPaths.of(contender.name())))
+        {
+            cluster.launcher.startAll();
+            cluster.members.forEach(Child::awaitRunning);
+            measurement.run(cluster);
+        }
+        IoUtil.delete(setup.directory().toFile(), false);
+    }
+
+    static Path requireNew(final Path directory)
+    {
+        Scenario.require(!Files.exists(directory), "--out: " + directory + " already exists; choose another directory");
+        return directory;
+    }
+
+    /** Returns the first of consecutive ports for this many processes. All are free for both UDP and TCP. */
+    static int findPorts(final int processes)
+    {
+        final int count = processes * ClusterSetup.PORTS;
+        return ThreadLocalRandom.current().ints(PORT_ATTEMPTS, FIRST_PORT, LoopbackPorts.FIRST - count)
+            .filter(first -> IntStream.range(first, first + count)
+                .allMatch(port -> LoopbackPorts.isFree(InetAddress.getLoopbackAddress(), port)))
+            .findFirst().orElseThrow(() -> new ConfigException("could not find " + count + " consecutive free ports " +
+                "on 127.0.0.1 in [" + FIRST_PORT + ", " + LoopbackPorts.FIRST + "): stop the processes that use them"));
+    }
+
+    private static List<String> flags(final List<String> jvmOptions, final Contender contender)
+    {
+        // The synod script sets this property to the file with the flags that it gives to every member.
+        final Stream<String> shipped = Stream.ofNullable(System.getProperty("synod.bench.flags"))
+            .filter(file -> BenchOptions.isSynod(contender.name())).map(file -> "-XX:Flags=" + file);
+        return Stream.of(shipped, jvmOptions.stream(), contender.jvmOptions().stream()).flatMap(each -> each).toList();
+    }
+
+    /** Every flag that a member's or client's JVM gets, including those that it takes from the environment. */
+    static String describeFlags(final List<String> jvmOptions, final Contender contender)
+    {
+        final List<String> command = JavaProcess.command(flags(jvmOptions, contender), "", "").command();
+        return "`" + String.join(" ", command.subList(1, command.lastIndexOf("-cp"))) + "`" +
+            Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS").filter(System.getenv()::containsKey)
+                .map(name -> ", `" + name + "=" + System.getenv(name) + "`").collect(Collectors.joining());
+    }
+
+    private ProcessBuilder command(final Class<?> main, final String argument)
+    {
+        return JavaProcess.command(flags, classPath, main.getName(), spec.toArguments(argument));
+    }
+
+    /** Starts a process that uses the cluster. It gets one argument, followed by the {@link RunSpec}. */
+    Child start(final Class<?> main, final String name, final String argument)
+    {
+        final Child child = Child.launch(command(main, argument), setup.directory().resolve(name + ".log"));
+        others.add(child);
+        return child;
+    }
+
+    /** Starts client processes, and waits until they are connected. */
+    List<Child> startClients(final int count)
+    {
+        final List<Child> clients = IntStream.range(0, count)
+            .mapToObj(index -> start(ClientMain.class, "client-" + index, Integer.toString(index))).toList();
+        clients.forEach(Child::awaitRunning);
+        return clients;
+    }
+
+    /** Returns a Synod client in this process, which connects at the first call. */
+    SynodClient client()
+    {
+        if (client == null)
+        {
+            client = SynodContender.newClient(setup);
+        }
+        return client;
+    }
+
+    void closeClient()
+    {
+        CloseHelper.close(client);
+        client = null;
+    }
+
+    /** Waits until a member reports that it leads, and returns its id. */
+    int awaitLeader()
+    {
+        final int[] leader = { -1 };
+        members.get(0).letRunUntil("a member leads", Child.PATIENCE, LEADER_POLL, () ->
+        {
+            leader[0] = launcher.leader(id -> Boolean.parseBoolean(members.get(id).ask(MemberMain.LEADS)) ? 1 : 0);
+            return leader[0] >= 0;
+        });
+        return leader[0];
+    }
+
+    /** Whether the Synod member with this HTTP port passes its readiness probe. */
+    static boolean isReady(final int port)
+    {
+        try
+        {
+            final URL probe = URI.create("http://127.0.0.1:" + port + "/readyz").toURL();
+            return ((HttpURLConnection)probe.openConnection(Proxy.NO_PROXY)).getResponseCode() ==
+                HttpURLConnection.HTTP_OK;
+        }
+        catch (final IOException notListening)
+        {
+            return false;
+        }
+    }
+
+    long membersCpuNs()
+    {
+        return members.stream().mapToLong(Child::cpuNs).sum();
+    }
+
+    /** The CPU time of the JIT compilers of all processes. */
+    long compilersNs()
+    {
+        return Stream.concat(members.stream(), others.stream()).mapToLong(Child::compilersNs).sum();
+    }
+
+    /** The largest disk usage of any member, in MiB. Files may be sparse, and Java does not report their blocks. */
+    double diskMebibytes() throws IOException, InterruptedException
+    {
+        final ProcessBuilder du = new ProcessBuilder("du", "-sk");
+        IntStream.range(0, setup.members()).forEach(id -> du.command().add(setup.directoryOf(id).toString()));
+        // Other lines complain of files that a member has deleted meanwhile.
+        return Pattern.compile("(?m)^\\d+").matcher(JavaProcess.outputOf(du)).results()
+            .mapToLong(kib -> Long.parseLong(kib.group())).max().orElseThrow() / 1024.0;
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(client, () -> CloseHelper.closeAll(others), launcher::stopAll, launcher);
+        OneThreadDriver.deleteLeftovers(setup);
+    }
+}

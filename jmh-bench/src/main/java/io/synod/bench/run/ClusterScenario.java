@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.util.List;
+import java.util.Map;
+
+import picocli.CommandLine.Mixin;
+
+import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.ClusterSetup.FailOver;
+import io.synod.bench.system.Contender;
+
+/** A command that runs its own measurement on a cluster that {@link ClusterOptions} describe. */
+abstract class ClusterScenario extends Scenario
+{
+    @Mixin
+    ClusterOptions options;
+
+    /** Runs a measurement on a new, tuned cluster of a system. */
+    final void onCluster(final String system, final Cluster.Measurement measurement) throws Exception
+    {
+        onCluster(system, options.settings(), options.tunedJvmOptions(), measurement);
+    }
+
+    /** Runs a measurement on a new cluster, and then adds the cluster's settings to the report. */
+    final void onCluster(
+        final String system, final Map<String, String> settings, final List<String> jvmOptions,
+        final Cluster.Measurement measurement) throws Exception
+    {
+        options.check();
+        reportFile = options.out().resolve("report.md");
+        final Contender contender = options.classPaths().load(system);
+        final ClusterSetup setup = new ClusterSetup(
+            options.members, Cluster.findPorts(options.members + 1), options.out().resolve(system), options.isForced,
+            options.mtuLengthOr(ClusterOptions.TUNED_MTU_LENGTH), FailOver.DEFAULT, settings);
+        Cluster.run(contender, setup, jvmOptions, options.classPaths(), measurement);
+        say("%n%d members; %s. `%s`%n%n- %s: %s%n- JVM flags: %s", options.members, machine(), command(), system,
+            contender.settings(setup), Cluster.describeFlags(jvmOptions, contender));
+    }
+}

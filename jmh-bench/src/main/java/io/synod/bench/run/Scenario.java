@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+import io.synod.protocol.ConfigException;
+
+import static io.synod.bench.run.Text.format;
+
+/** The base of the benchmark commands. It prints results as they arrive, and saves them in a report file. */
+@Command(mixinStandardHelpOptions = true)
+abstract class Scenario implements Callable<Integer>
+{
+    /** The size of a command in bytes, wherever no option sets it. */
+    static final int PAYLOAD = 100;
+
+    @Spec
+    CommandSpec spec;
+
+    int exitCode;
+    /** Null if the results are only printed. */
+    Path reportFile;
+    private final StringBuilder report = new StringBuilder();
+
+    /** Checks the options, and measures. */
+    abstract void run() throws Exception;
+
+    @Override
+    public final Integer call() throws Exception
+    {
+        run();
+        return exitCode;
+    }
+
+    /** Rejects invalid options, which makes the command exit with 2. */
+    static void require(final boolean isValid, final String message)
+    {
+        if (!isValid)
+        {
+            throw new ConfigException(message);
+        }
+    }
+
+    static void requireRange(final String option, final Number value, final long min, final long max)
+    {
+        require(value.doubleValue() >= min && value.doubleValue() <= max,
+            option + "=" + value + " must be in [" + min + ", " + max + "]");
+    }
+
+    static void requirePositive(final String option, final long value)
+    {
+        require(value >= 1, option + "=" + value + " must be >= 1");
+    }
+
+    /** Prints a line, and adds it to the report. */
+    @SuppressWarnings("AnnotateFormatMethod")
+    final void say(final String pattern, final Object... values)
+    {
+        final String line = format(pattern, values).stripTrailing();
+        print(line);
+        save(line + "\n");
+    }
+
+    /** Prints a line that does not belong in the report. */
+    final void print(final String line)
+    {
+        spec.commandLine().getOut().println(line);
+        spec.commandLine().getOut().flush();
+    }
+
+    /** Adds text to the report. The file is written at once, so that a run that is killed leaves its results. */
+    final void save(final String text)
+    {
+        report.append(text);
+        try
+        {
+            if (reportFile != null)
+            {
+                Files.writeString(reportFile, report);
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(reportFile + " cannot be written", ex);
+        }
+    }
+
+    /** The command line as it was typed. */
+    final String command()
+    {
+        return spec.root().name() + " " + String.join(" ", spec.root().commandLine().getParseResult().originalArgs());
+    }
+
+    static String machine()
+    {
+        return Runtime.getRuntime().availableProcessors() + " CPUs, " + System.getProperty("os.name") + " " +
+            System.getProperty("os.version") + ", JDK " + System.getProperty("java.vm.version");
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.bench.run;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats the numbers and Markdown tables of reports. */
+final class Text
+{
+    private Text()
+    {
+    }
+
+    @SuppressWarnings("AnnotateFormatMethod")
+    static String format(final String pattern, final Object... values)
+    {
+        return String.format(Locale.ROOT, pattern, values);
+    }
+
+    /** Returns a table row, with its line break. A cell that is a list stands for its elements. */
+    static String row(final Object... cells)
+    {
+        return flatten(cells).map(cell -> cell.isEmpty() ? " |" : " " + cell + " |")
+            .collect(Collectors.joining("", "|", "\n"));
+    }
+
+    /** Returns the first two lines of a table. */
+    static String header(final Object... titles)
+    {
+        return row(titles) + "|" + "---|".repeat((int)flatten(titles).count()) + "\n";
+    }
+
+    private static Stream<String> flatten(final Object... cells)
+    {
+        return Stream.of(cells).flatMap(cell -> cell instanceof List<?> list ? list.stream() : Stream.of(cell))
+            .map(Object::toString);
+    }
+
+    static double secondsSince(final long startNs)
+    {
+        return (System.nanoTime() - startNs) / 1e9;
+    }
+}
