@@ -2,22 +2,14 @@
 package io.synod.bench;
 
 import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
+import picocli.CommandLine.Command;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.machine.Applier;
@@ -32,19 +24,13 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 
 /** Measures the cost of applying a decided command to a state machine that sums a field and replies. */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class ApplierBenchmark
+public class ApplierBenchmark extends AverageTimeBenchmark
 {
     private static final int COMMANDS = 10;
     private static final int REMEMBERED = 1 << 12;
     private static final MachineName NAME = MachineName.of("sum");
 
-    /** Whether the machine is one of several. */
+    /** Whether the state machine is registered under a name, as one of several would be. */
     @Param({"false", "true"})
     private boolean isNamed;
 
@@ -85,7 +71,7 @@ public class ApplierBenchmark
         }
     }
 
-    /** Makes the batch that is applied again and again. */
+    /** Builds the batch that every invocation applies. */
     @Setup
     public void start()
     {

@@ -33,7 +33,7 @@ final class BatchAppender
         command.setMemory(0, COMMAND_LENGTH, (byte)'c');
     }
 
-    /** One batch; waits if no segment is ready. */
+    /** Appends one batch, and returns its end position. Waits if no segment is ready. */
     long append(final int commands)
     {
         final int length = commands * ALIGNED_LENGTH;

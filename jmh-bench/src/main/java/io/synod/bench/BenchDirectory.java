@@ -7,15 +7,19 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
+import org.agrona.IoUtil;
+
+import io.synod.ReplicatedStateMachine;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.Durability;
 import io.synod.journal.Incarnation;
 import io.synod.journal.JournalConfig;
 import io.synod.journal.MappedJournal;
+import io.synod.node.IdleMode;
+import io.synod.node.NodeConfig;
+import io.synod.node.SynodNode;
+import io.synod.testkit.LoopbackPorts;
 
 /**
  * A temporary directory for one iteration. It is created in {@code -Dsynod.bench.dir}, or else in the system's
@@ -75,17 +79,16 @@ final class BenchDirectory
         return channel;
     }
 
-    void delete() throws IOException
+    void delete()
     {
-        final List<Path> all;
-        try (Stream<Path> paths = Files.walk(path))
-        {
-            all = paths.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (final Path each : all)
-        {
-            Files.delete(each);
-        }
+        IoUtil.delete(path.toFile(), false);
+    }
+
+    /** Starts a one-member cluster without fsync, whose threads never sleep. The state machine may be null. */
+    SynodNode launchNode(final ReplicatedStateMachine machine)
+    {
+        return SynodNode.launch(NodeConfig.defaults(0, "0=127.0.0.1:" + LoopbackPorts.find(1)[0], path)
+            .withIdleMode(IdleMode.YIELD).withDurability(Durability.WRITTEN), machine);
     }
 
     private FileChannel open(final String name) throws IOException

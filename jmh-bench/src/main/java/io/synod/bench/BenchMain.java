@@ -20,12 +20,6 @@ public final class BenchMain
     {
     }
 
-    /**
-     * Runs JMH.
-     *
-     * @throws IOException        when JMH cannot start, or this jar cannot be read
-     * @throws URISyntaxException when the place of this jar is not a file
-     */
     public static void main(final String[] args) throws IOException, URISyntaxException
     {
         final List<String> all = new ArrayList<>(List.of("-jvmArgsPrepend", optionsOfForks()));

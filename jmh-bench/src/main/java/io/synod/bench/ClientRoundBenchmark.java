@@ -2,44 +2,29 @@
 package io.synod.bench;
 
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
-import io.synod.journal.Durability;
-import io.synod.node.IdleMode;
-import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
-import io.synod.testkit.LoopbackPorts;
 
 /**
  * Measures the time from offering a command on an embedded member to its acknowledgement. The cluster has one member,
  * no fsync and a replica thread that never sleeps, so only the handoffs between threads remain. An appender polls on
  * the caller's thread; a future involves one more thread.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
-public class ClientRoundBenchmark
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
+public class ClientRoundBenchmark extends AverageTimeBenchmark
 {
     private static final int MANY = 256;
 
@@ -63,18 +48,11 @@ public class ClientRoundBenchmark
     private Appender appender;
     private long acked;
 
-    /**
-     * Starts the member and opens a session.
-     *
-     * @throws IOException if there is no directory or no port for it.
-     */
     @Setup
     public void launch() throws IOException
     {
         directory = new BenchDirectory();
-        node = SynodNode.launch(
-            NodeConfig.defaults(0, "0=127.0.0.1:" + LoopbackPorts.find(1)[0], directory.path())
-                .withIdleMode(IdleMode.YIELD).withDurability(Durability.WRITTEN));
+        node = directory.launchNode(null);
         appender = node.newAppender();
         while (!appender.isConnected())
         {
@@ -82,13 +60,8 @@ public class ClientRoundBenchmark
         }
     }
 
-    /**
-     * Stops the member.
-     *
-     * @throws IOException if its files cannot be removed.
-     */
     @TearDown
-    public void close() throws IOException
+    public void close()
     {
         appender.close();
         node.close();
@@ -147,11 +120,7 @@ public class ClientRoundBenchmark
         return requestId;
     }
 
-    /**
-     * One in flight, appended through a future.
-     *
-     * @throws Exception if it was not appended.
-     */
+    /** One in flight, appended through a future. */
     @Benchmark
     public long future() throws Exception
     {

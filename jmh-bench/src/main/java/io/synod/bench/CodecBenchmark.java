@@ -2,21 +2,13 @@
 package io.synod.bench;
 
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
@@ -32,13 +24,8 @@ import io.synod.transport.PeerIdentity;
  * Measures the codec's cost per slot. The leader encodes an accept, it is copied once as into a datagram, and a
  * follower decodes it and verifies both checksums. The response is measured separately.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
-public class CodecBenchmark
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
+public class CodecBenchmark extends AverageTimeBenchmark
 {
     private static final int LEADER = 0;
     private static final int FOLLOWER = 1;
@@ -66,7 +53,7 @@ public class CodecBenchmark
         return new PeerIdentity(new MemberIdentity(1, 0, memberId), 1, MEMBERS, digests);
     }
 
-    /** The entry, as a leader has it in its journal. */
+    /** Builds an entry like one in a leader's journal. */
     @Setup
     public void fill()
     {
@@ -95,7 +82,7 @@ public class CodecBenchmark
         return true;
     }
 
-    /** An accept. */
+    /** From the leader to a follower. */
     @Benchmark
     public long accept()
     {
@@ -103,7 +90,7 @@ public class CodecBenchmark
         return taken(atFollower);
     }
 
-    /** Its answer. */
+    /** The follower's response. */
     @Benchmark
     public long accepted()
     {

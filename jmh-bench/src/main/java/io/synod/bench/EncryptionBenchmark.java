@@ -1,19 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench;
 
-import java.util.concurrent.TimeUnit;
-
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 import io.synod.transport.keys.SessionPair;
 
@@ -21,13 +11,7 @@ import io.synod.transport.keys.SessionPair;
  * The cost of credentials for one datagram, from a direct buffer to a direct buffer: session lookup, AES-GCM and replay
  * protection. A datagram can be opened only once, so the cost of opening is the difference between the two results.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class EncryptionBenchmark
+public class EncryptionBenchmark extends AverageTimeBenchmark
 {
     /** The datagram's content, in bytes. */
     @Param({"100", "1408", "8192"})

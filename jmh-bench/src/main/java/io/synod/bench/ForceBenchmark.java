@@ -50,11 +50,6 @@ public class ForceBenchmark
     private MappedByteBuffer mappedSparse;
     private int offset;
 
-    /**
-     * Makes the files.
-     *
-     * @throws IOException if that fails.
-     */
     @Setup(Level.Iteration)
     public void make() throws IOException
     {
@@ -68,11 +63,6 @@ public class ForceBenchmark
         offset = 0;
     }
 
-    /**
-     * Removes the files.
-     *
-     * @throws IOException if that fails.
-     */
     @TearDown(Level.Iteration)
     public void delete() throws IOException
     {

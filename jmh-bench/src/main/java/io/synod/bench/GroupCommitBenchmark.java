@@ -35,7 +35,7 @@ import io.synod.journal.MappedJournal;
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Warmup(iterations = 2, time = 2)
 @Measurement(iterations = 7, time = 2)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
 public class GroupCommitBenchmark
 {
     private static final int SEGMENT_LENGTH = 1 << 28;
@@ -102,11 +102,6 @@ public class GroupCommitBenchmark
     private ByteBuffer record;
     private long plainPosition;
 
-    /**
-     * Opens a journal.
-     *
-     * @throws IOException if the directory cannot be made.
-     */
     @Setup(Level.Iteration)
     public void open() throws IOException
     {
@@ -124,11 +119,6 @@ public class GroupCommitBenchmark
         record = ByteBuffer.allocateDirect(RECORD_LENGTH * appenders);
     }
 
-    /**
-     * Closes and removes it.
-     *
-     * @throws IOException if that fails.
-     */
     @TearDown(Level.Iteration)
     public void delete() throws IOException
     {
@@ -137,11 +127,7 @@ public class GroupCommitBenchmark
         directory.delete();
     }
 
-    /**
-     * Runs a round of fsyncs on the journal, then the same bytes on the plain file.
-     *
-     * @throws IOException if that fails.
-     */
+    /** Runs a round of fsyncs on the journal, then the same bytes on the plain file. */
     @Benchmark
     public long commit(final Done done) throws IOException
     {

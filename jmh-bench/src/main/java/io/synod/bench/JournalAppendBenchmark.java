@@ -46,7 +46,7 @@ import io.synod.journal.RecordDescriptor;
 @Fork(
     value = 1,
     jvmArgsAppend = {
-        "-Dagrona.disable.bounds.checks=true",
+        AverageTimeBenchmark.NO_BOUNDS_CHECKS,
         "-Dchronicle.analytics.disable=true",
         "-Dchronicle.announcer.disable=true",
         "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
@@ -65,7 +65,7 @@ public class JournalAppendBenchmark
     private static final int FILE_LENGTH = 1 << 28;
     private static final int SEGMENT_LENGTH = 1 << 26;
 
-    /** Commands of a batch. */
+    /** Commands per batch. */
     @Param({"1", "10", "100"})
     private int batch;
 
@@ -107,7 +107,6 @@ public class JournalAppendBenchmark
             this.hasSyncer = hasSyncer;
         }
 
-        /** Opens it. */
         @Setup(Level.Iteration)
         public void open(final JournalAppendBenchmark benchmark)
         {
@@ -116,7 +115,6 @@ public class JournalAppendBenchmark
             syncer = hasSyncer ? new SyncerThread(journal.syncer()) : null;
         }
 
-        /** Closes it. */
         @TearDown(Level.Iteration)
         public void close()
         {
@@ -138,7 +136,7 @@ public class JournalAppendBenchmark
         }
     }
 
-    /** A mapped file with blocks, filled as the journal fills its own. */
+    /** A mapped file that is preallocated like a journal segment. */
     @State(Scope.Thread)
     public static class Plain
     {
@@ -146,11 +144,6 @@ public class JournalAppendBenchmark
         private MappedByteBuffer mapped;
         private UnsafeBuffer buffer;
 
-        /**
-         * Makes it.
-         *
-         * @throws IOException if it cannot be made.
-         */
         @Setup(Level.Iteration)
         public void open(final JournalAppendBenchmark benchmark) throws IOException
         {
@@ -159,11 +152,6 @@ public class JournalAppendBenchmark
             buffer = new UnsafeBuffer(mapped);
         }
 
-        /**
-         * Closes it.
-         *
-         * @throws IOException if it cannot be closed.
-         */
         @TearDown(Level.Iteration)
         public void close() throws IOException
         {
@@ -189,7 +177,6 @@ public class JournalAppendBenchmark
         private ChronicleQueue queue;
         private ExcerptAppender appender;
 
-        /** Opens it. */
         @Setup(Level.Iteration)
         public void open(final JournalAppendBenchmark benchmark)
         {
@@ -198,7 +185,6 @@ public class JournalAppendBenchmark
             appender = queue.createAppender();
         }
 
-        /** Closes it. */
         @TearDown(Level.Iteration)
         public void close()
         {
@@ -207,11 +193,6 @@ public class JournalAppendBenchmark
         }
     }
 
-    /**
-     * Makes the directory.
-     *
-     * @throws IOException if it cannot be made.
-     */
     @Setup(Level.Iteration)
     public void make() throws IOException
     {
@@ -220,13 +201,8 @@ public class JournalAppendBenchmark
         new UnsafeBuffer(record).setMemory(0, record.length, (byte)'c');
     }
 
-    /**
-     * Removes the directory.
-     *
-     * @throws IOException if it cannot be removed.
-     */
     @TearDown(Level.Iteration)
-    public void delete() throws IOException
+    public void delete()
     {
         directory.delete();
     }
@@ -245,7 +221,7 @@ public class JournalAppendBenchmark
         return making.append(batch);
     }
 
-    /** The same bytes, checked by the same checksum, copied whole. */
+    /** The baseline: one checksum and one copy of the same bytes. */
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
     public long putBytesAndChecksum(final Plain plain)

@@ -2,20 +2,12 @@
 package io.synod.bench;
 
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Warmup;
 
 import io.synod.journal.Durability;
 import io.synod.journal.JournalReader;
@@ -23,13 +15,8 @@ import io.synod.journal.MappedJournal;
 import io.synod.protocol.Entry;
 
 /** Measures reading the entry of a random slot, from a journal of 1.5 MB, which fits a core's cache, or of 150 MB. */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
-public class JournalReadBenchmark
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
+public class JournalReadBenchmark extends AverageTimeBenchmark
 {
     private static final int COMMANDS = 10;
     private static final int SEGMENT_LENGTH = 1 << 28;
@@ -45,11 +32,6 @@ public class JournalReadBenchmark
     private JournalReader reader;
     private long random = 1;
 
-    /**
-     * Appends what is read.
-     *
-     * @throws IOException if the directory cannot be made.
-     */
     @Setup
     public void append() throws IOException
     {
@@ -63,13 +45,8 @@ public class JournalReadBenchmark
         reader = journal.newReader();
     }
 
-    /**
-     * Removes it.
-     *
-     * @throws IOException if it cannot be removed.
-     */
     @TearDown
-    public void delete() throws IOException
+    public void delete()
     {
         journal.close();
         directory.delete();

@@ -2,21 +2,14 @@
 package io.synod.bench;
 
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 import picocli.CommandLine.Command;
@@ -25,23 +18,16 @@ import io.synod.AnswerHandler;
 import io.synod.Consistency;
 import io.synod.Querier;
 import io.synod.ReplicatedStateMachine;
-import io.synod.journal.Durability;
-import io.synod.node.IdleMode;
-import io.synod.node.NodeConfig;
+import io.synod.ReplicatedStateMachine.Query;
 import io.synod.node.SynodNode;
-import io.synod.testkit.LoopbackPorts;
 
 /**
  * Measures the latency of a linearizable query to an embedded member, in a cluster of one as in
  * {@link ClientRoundBenchmark}. Only the handoffs between the polling, replica and state machine threads remain.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
-public class QueryRoundBenchmark
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
+public class QueryRoundBenchmark extends AverageTimeBenchmark
 {
     private static final int MANY = 256;
 
@@ -72,30 +58,17 @@ public class QueryRoundBenchmark
         }
     }
 
-    /**
-     * Starts the member, and asks for the first time.
-     *
-     * @throws IOException if there is no directory or no port for it.
-     */
     @Setup
     public void launch() throws IOException
     {
         directory = new BenchDirectory();
-        node = SynodNode.launch(
-            NodeConfig.defaults(0, "0=127.0.0.1:" + LoopbackPorts.find(1)[0], directory.path())
-                .withIdleMode(IdleMode.YIELD).withDurability(Durability.WRITTEN),
-            new Answers());
+        node = directory.launchNode(new Answers());
         querier = node.newQuerier();
         one();
     }
 
-    /**
-     * Stops the member.
-     *
-     * @throws IOException if its files cannot be removed.
-     */
     @TearDown
-    public void close() throws IOException
+    public void close()
     {
         querier.close();
         node.close();
@@ -142,11 +115,7 @@ public class QueryRoundBenchmark
         return ask(MANY);
     }
 
-    /**
-     * One at a time, through a future.
-     *
-     * @throws Exception if there is no answer.
-     */
+    /** One at a time, through a future. */
     @Benchmark
     public byte[] future() throws Exception
     {

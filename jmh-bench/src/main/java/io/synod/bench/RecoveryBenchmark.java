@@ -28,7 +28,7 @@ import io.synod.journal.MappedJournal;
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Warmup(iterations = 2)
 @Measurement(iterations = 5)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
 public class RecoveryBenchmark
 {
     private static final int COMMANDS = 10;
@@ -37,11 +37,6 @@ public class RecoveryBenchmark
 
     private BenchDirectory directory;
 
-    /**
-     * Appends what is scanned.
-     *
-     * @throws IOException if the directory cannot be made.
-     */
     @Setup
     public void append() throws IOException
     {
@@ -64,13 +59,8 @@ public class RecoveryBenchmark
         }
     }
 
-    /**
-     * Removes it.
-     *
-     * @throws IOException if it cannot be removed.
-     */
     @TearDown
-    public void delete() throws IOException
+    public void delete()
     {
         directory.delete();
     }

@@ -3,22 +3,16 @@ package io.synod.bench;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.concurrent.TimeUnit;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.AuxCounters;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
 
 import io.synod.memory.RingCluster;
 
@@ -27,19 +21,14 @@ import io.synod.memory.RingCluster;
  * it is decided. One thread does all the work in memory, so elapsed time is CPU time. Several slots are in flight, as
  * under load. {@code cpuNsPerSlot} is the thread's own CPU time, which other processes do not affect.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 3, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(value = 1, jvmArgsAppend = "-Dagrona.disable.bounds.checks=true")
-public class ReplicaBenchmark
+@Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
+public class ReplicaBenchmark extends AverageTimeBenchmark
 {
     private static final int COMMAND_LENGTH = 100;
     private static final int FEW = 8;
     private static final int MANY = 64;
 
-    /** CPU time of the benchmark's thread, an iteration at a time. */
+    /** CPU time of the benchmark's thread, per iteration. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Cpu
@@ -48,7 +37,6 @@ public class ReplicaBenchmark
         private long beginNs;
         private long slots;
 
-        /** An iteration begins. */
         @Setup(Level.Iteration)
         public void begin()
         {
@@ -56,7 +44,7 @@ public class ReplicaBenchmark
             beginNs = threads.getCurrentThreadCpuTime();
         }
 
-        /** What a slot has cost in this iteration. */
+        /** The CPU time per slot in this iteration. */
         public double cpuNsPerSlot()
         {
             return (double)(threads.getCurrentThreadCpuTime() - beginNs) / slots;

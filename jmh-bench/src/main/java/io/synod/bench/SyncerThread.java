@@ -9,13 +9,13 @@ import io.synod.journal.Syncer;
 final class SyncerThread implements AutoCloseable
 {
     private final Thread thread;
-    private volatile boolean isEnough;
+    private volatile boolean isClosed;
 
     SyncerThread(final Syncer syncer)
     {
         thread = new Thread(() ->
         {
-            while (!isEnough)
+            while (!isClosed)
             {
                 if (syncer.doWork(System.nanoTime()) == 0)
                 {
@@ -29,7 +29,7 @@ final class SyncerThread implements AutoCloseable
     @Override
     public void close()
     {
-        isEnough = true;
+        isClosed = true;
         try
         {
             thread.join();

@@ -10,16 +10,9 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
@@ -39,13 +32,8 @@ import io.synod.transport.keys.Keys;
  * offload. One thread runs both members, so the time is the CPU time of the send and receive paths together. Loopback
  * flatters {@code BOTH}: the kernel hands a burst to the receiver without ever cutting it into datagrams.
  */
-@State(Scope.Thread)
-@BenchmarkMode(Mode.AverageTime)
-@OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
-public class TransportBenchmark
+public class TransportBenchmark extends AverageTimeBenchmark
 {
     private static final String OFFLOAD_PROPERTY = "synod.udpOffload";
     private static final int MTU_LENGTH = 1408;
@@ -108,11 +96,7 @@ public class TransportBenchmark
         }
     }
 
-    /**
-     * Connects two members, and fails if the sender does not use offload as asked.
-     *
-     * @throws IOException if there is no directory or no port for them.
-     */
+    /** Connects two members, and fails if the sender does not use offload as asked. */
     @Setup
     public void connect() throws IOException
     {
@@ -139,13 +123,8 @@ public class TransportBenchmark
         }
     }
 
-    /**
-     * Closes both.
-     *
-     * @throws IOException if the key file cannot be removed.
-     */
     @TearDown
-    public void close() throws IOException
+    public void close()
     {
         CloseHelper.closeAll(sender, receiver);
         directory.delete();

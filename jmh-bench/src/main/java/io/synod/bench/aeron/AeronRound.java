@@ -19,7 +19,7 @@ public final class AeronRound implements Contender
 {
     /** From the client to the leader: the command. */
     static final int COMMANDS_STREAM_ID = 1;
-    /** From the leader to a follower: its number in the leader's order, and the command. */
+    /** From the leader to a follower: a command, preceded by its number in the leader's order. */
     static final int COPIES_STREAM_ID = 2;
     /** From a follower to the leader: its id, and the number through which it has received all copies. */
     static final int RECEIPTS_STREAM_ID = 3;
@@ -61,11 +61,11 @@ public final class AeronRound implements Contender
         return RoundClient.connect(setup);
     }
 
-    static String channel(final ClusterSetup setup, final int seatId)
+    static String channel(final ClusterSetup setup, final int processId)
     {
         return new ChannelUriStringBuilder()
             .media(CommonContext.UDP_MEDIA)
-            .endpoint("127.0.0.1:" + setup.port(seatId))
+            .endpoint("127.0.0.1:" + setup.port(processId))
             .termLength(TERM_LENGTH)
             .mtu(setup.mtuLength())
             .build();

@@ -51,12 +51,12 @@ public final class OneThreadDriver implements AutoCloseable
     }
 
     /**
-     * Starts a driver that the caller runs with {@link #doWork()}. The seat is a member's id, or {@code members} for
+     * Starts a driver that the caller runs with {@link #doWork()}. The id is a member's id, or {@code members} for
      * the client.
      */
-    public static OneThreadDriver launch(final ClusterSetup setup, final int seatId)
+    public static OneThreadDriver launch(final ClusterSetup setup, final int processId)
     {
-        final MediaDriver driver = MediaDriver.launch(context(setup, seatId).threadingMode(ThreadingMode.INVOKER));
+        final MediaDriver driver = MediaDriver.launch(context(setup, processId).threadingMode(ThreadingMode.INVOKER));
         try
         {
             return new OneThreadDriver(driver);
@@ -69,14 +69,14 @@ public final class OneThreadDriver implements AutoCloseable
     }
 
     /**
-     * Options of a driver for low latency on a machine with few processors; the threading mode is still to be set. The
+     * Options of a driver for low latency on a machine with few cores; the threading mode is still to be set. The
      * seat is as for {@link #launch}.
      */
-    public static MediaDriver.Context context(final ClusterSetup setup, final int seatId)
+    public static MediaDriver.Context context(final ClusterSetup setup, final int processId)
     {
         final int receiveLength = granted(StandardSocketOptions.SO_RCVBUF);
         return new MediaDriver.Context()
-            .aeronDirectoryName(directory(setup, seatId))
+            .aeronDirectoryName(directory(setup, processId))
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true)
             .warnIfDirectoryExists(false)
@@ -103,10 +103,10 @@ public final class OneThreadDriver implements AutoCloseable
     }
 
     /** The driver's directory, in memory if possible, because its files are only shared memory. */
-    private static String directory(final ClusterSetup setup, final int seatId)
+    private static String directory(final ClusterSetup setup, final int processId)
     {
         final Path base = Files.isDirectory(MEMORY) ? MEMORY : setup.directory();
-        return base.resolve("synod-bench-aeron-" + setup.port(seatId)).toString();
+        return base.resolve("synod-bench-aeron-" + setup.port(processId)).toString();
     }
 
     /** The socket buffer length that the system grants. Aeron would reject a larger one. */
@@ -123,7 +123,7 @@ public final class OneThreadDriver implements AutoCloseable
         }
     }
 
-    /** Sends, receives, and learns of streams that came or went. */
+    /** Sends and receives, and handles new and closed streams. */
     public int doWork()
     {
         return driverInvoker.invoke() + clientInvoker.invoke();

@@ -5,6 +5,6 @@ package io.synod.bench.aeron;
 @FunctionalInterface
 interface RoundPart
 {
-    /** A step; it never blocks. */
+    /** Runs one iteration without blocking, and returns the amount of work done. */
     int doWork();
 }

@@ -25,7 +25,7 @@ final class Allocated
     {
         final long own = Thread.currentThread().getId();
         final long[] ids = Arrays.stream(THREADS.getAllThreadIds()).filter(id -> id != own).toArray();
-        // -1 for one that has ended meanwhile.
+        // The result is -1 for a thread that has exited meanwhile.
         return Arrays.stream(THREADS.getThreadAllocatedBytes(ids)).filter(bytes -> bytes > 0).sum();
     }
 }

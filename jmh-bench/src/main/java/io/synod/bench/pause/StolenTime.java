@@ -34,7 +34,7 @@ public final class StolenTime
         return new StolenTime(file);
     }
 
-    /** The share of all processors' time that was stolen since the start, from 0 to 1. */
+    /** The share of all CPUs' time that was stolen since the start, from 0 to 1. */
     public double share()
     {
         final long[] now = read();

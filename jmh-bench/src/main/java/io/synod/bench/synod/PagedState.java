@@ -8,8 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import picocli.CommandLine.Command;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.ReplicatedStateMachine.Query;
 
 /**
  * A state machine with a large off-heap array of numbers, one of which each command increases. Snapshots are
@@ -23,7 +25,7 @@ final class PagedState implements ReplicatedStateMachine
 
     private final int pageCount;
     private final UnsafeBuffer state;
-    /** What the pages were when the snapshot was taken; only those that have changed since. */
+    /** The original contents of the pages that have changed since the snapshot began. */
     private final UnsafeBuffer copies;
     private long digest;
     private volatile Frozen frozen;
@@ -50,7 +52,7 @@ final class PagedState implements ReplicatedStateMachine
         digest = (digest + mixed) * HASH;
     }
 
-    /** The first number. */
+    /** Responds with the first number. */
     @Override
     public void onQuery(final Query query, final Reply reply)
     {

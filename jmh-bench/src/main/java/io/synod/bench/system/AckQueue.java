@@ -63,7 +63,7 @@ public final class AckQueue
         }
     }
 
-    /** Reports the command as acked when its answer comes, or as lost if that is an error. */
+    /** Reports the command as acked when its response arrives, or as lost if that is an error. */
     public void follow(final long number, final CompletionStage<?> answer)
     {
         answer.whenComplete((ignored, error) ->
@@ -94,7 +94,7 @@ public final class AckQueue
         return !ended.isEmpty();
     }
 
-    /** On the client's thread. */
+    /** On the client's thread: reports the acknowledged commands. */
     public int poll(final Client.Acks acks)
     {
         return ended.drain(number ->

@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 /** Offers commands and receives their acknowledgements. Used by one thread; only {@link #awaitAck} may block. */
 public interface Client extends AutoCloseable
 {
-    /** Called before each load, with nothing in flight, for a system whose manual has other settings for latency. */
+    /** Called before each load, with nothing in flight, so that a system can switch to its low-latency settings. */
     default void onLoad(final int window)
     {
     }

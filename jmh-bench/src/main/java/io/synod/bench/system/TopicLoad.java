@@ -51,7 +51,7 @@ public abstract class TopicLoad implements Client
         return this;
     }
 
-    /** Any thread may call this. A failure ends the run. */
+    /** Reports the outcome of a send, on any thread. A failure ends the run. */
     protected final void onSent(final Object result, final Throwable thrown)
     {
         if (thrown != null)
@@ -60,7 +60,7 @@ public abstract class TopicLoad implements Client
         }
     }
 
-    /** Any thread may call this. */
+    /** Reports a consumed record, on any thread. */
     protected final void onConsumed(final byte[] value)
     {
         final long number = ByteBuffer.wrap(value).order(ByteOrder.nativeOrder()).getLong();
@@ -95,13 +95,13 @@ public abstract class TopicLoad implements Client
     }
 
     @Override
-    public final int poll(final Acks toTell)
+    public final int poll(final Acks listener)
     {
         if (failure != null)
         {
             throw new IllegalStateException("a record was not stored", failure);
         }
-        return acks.poll(toTell);
+        return acks.poll(listener);
     }
 
     @Override

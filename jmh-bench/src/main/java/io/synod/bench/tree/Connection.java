@@ -54,7 +54,7 @@ final class Connection implements AutoCloseable
         return sent - answered;
     }
 
-    /** Events of watches that have come so far. */
+    /** The number of watch events received so far. */
     int events()
     {
         return events;

@@ -6,7 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/** One client of many nodes, in directories of a thousand: it creates them, and watches them. */
+/** A client that creates, watches and changes many znodes, in directories of a thousand. */
 public final class ManyNodes implements AutoCloseable
 {
     private static final int PART = 100;
@@ -95,7 +95,7 @@ public final class ManyNodes implements AutoCloseable
         awaitReplies(0);
     }
 
-    /** Waits until this many events have come in all. */
+    /** Waits until this many watch events have arrived in total. */
     public void awaitEvents(final int count) throws IOException
     {
         while (connection.events() < count)

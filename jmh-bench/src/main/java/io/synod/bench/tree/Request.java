@@ -58,7 +58,7 @@ final class Request
         put(to, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A persistent node that everybody may use. */
+    /** A persistent node with an open ACL. */
     static ByteBuffer create(final String path, final byte[] data)
     {
         final ByteBuffer request = begin(CREATE, 64 + path.length() + data.length);
@@ -86,7 +86,7 @@ final class Request
         return end(request.put((byte)(isWatching ? 1 : 0)));
     }
 
-    /** Several requests of one type, which are done together. */
+    /** Several requests of one type, which are applied atomically. */
     static ByteBuffer multi(final int type, final ByteBuffer... parts)
     {
         int length = MULTI_HEAD_LENGTH;
