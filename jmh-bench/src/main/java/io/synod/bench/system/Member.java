@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.system;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+
+import org.agrona.CloseHelper;
 
 /** A member that runs in this process. */
 public interface Member extends AutoCloseable
@@ -12,6 +17,22 @@ public interface Member extends AutoCloseable
     /** Stops the member cleanly. */
     @Override
     void close();
+
+    /** Runs another system's server as a child that dies with this process, however this process dies. */
+    static Member ofProgram(final List<String> command, final Path log, final BooleanSupplier isLeader)
+        throws IOException
+    {
+        // The shell kills the server when the pipe to its input closes.
+        final ProcessBuilder builder =
+            new ProcessBuilder("/bin/sh", "-c", "\"$@\" & server=$!; cat > /dev/null; kill -9 $server", "sh");
+        builder.command().addAll(command);
+        final Process shell = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        return of(isLeader, () ->
+        {
+            CloseHelper.quietClose(shell.getOutputStream());
+            shell.onExit().join();
+        });
+    }
 
     /** Creates a member from the implementations of its two methods. */
     static Member of(final BooleanSupplier isLeader, final Runnable close)

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
  * A client that produces to a topic and consumes from it. A command counts as acknowledged when the consumer receives
  * it, so latency is from end to end. Records cycle through 1,024 keys.
  */
-public abstract class TopicLoad implements Client
+public abstract class TopicLoad extends AsyncClient
 {
     /** The name of the topic and of the consumer group. */
     public static final String NAME = "bench";
@@ -24,13 +24,13 @@ public abstract class TopicLoad implements Client
     private static final int MAX_IN_FLIGHT = 1 << 16;
     private static final long PROBE = -1;
 
-    private final AckQueue acks = new AckQueue(MAX_IN_FLIGHT);
     private final byte[][] keys = new byte[KEYS][];
     private final CountDownLatch probes = new CountDownLatch(KEYS);
     private volatile Throwable failure;
 
     protected TopicLoad()
     {
+        super(MAX_IN_FLIGHT);
         Arrays.setAll(keys, key -> ("key-" + key).getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -70,14 +70,14 @@ public abstract class TopicLoad implements Client
         }
         else
         {
-            acks.acked(number);
+            acked(number);
         }
     }
 
     @Override
     public final boolean offer(final long number, final DirectBuffer command, final int length)
     {
-        if (!acks.begin())
+        if (!begin())
         {
             return false;
         }
@@ -101,12 +101,6 @@ public abstract class TopicLoad implements Client
         {
             throw new IllegalStateException("a record was not stored", failure);
         }
-        return acks.poll(listener);
-    }
-
-    @Override
-    public final boolean awaitAck(final long atMostNs)
-    {
-        return acks.await(atMostNs);
+        return super.poll(listener);
     }
 }

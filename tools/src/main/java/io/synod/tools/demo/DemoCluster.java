@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.synod.processes.FreePorts;
+import io.synod.protocol.Role;
 import io.synod.testkit.ClusterLauncher;
 import io.synod.transport.aeron.TransportConfig;
 

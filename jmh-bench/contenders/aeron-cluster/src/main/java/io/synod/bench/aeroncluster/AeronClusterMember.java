@@ -23,8 +23,8 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 
 /**
- * A member: media driver, archive and consensus module on one thread, by Aeron's invokers; the service on another, for
- * which there is no invoker. An archive that forces has a thread of its own.
+ * A member. Its media driver, archive and consensus module share one thread, through Aeron's invokers. The service has
+ * no invoker, and runs on a second thread. With fsync, the archive gets a third.
  */
 final class AeronClusterMember implements Member
 {
@@ -49,7 +49,7 @@ final class AeronClusterMember implements Member
         final AeronClusterMember member = new AeronClusterMember(setup, memberId);
         member.thread.start();
         member.driverStarted.join();
-        // The consensus module waits for its service while it starts, and runs the driver for it.
+        // During startup, the consensus module runs the driver while it waits for this service.
         member.container = ClusteredServiceContainer.launch(member.options.service(member.service));
         return member;
     }
@@ -64,7 +64,7 @@ final class AeronClusterMember implements Member
                 .clientLock(NoOpLock.INSTANCE)))
         {
             driverStarted.complete(null);
-            // An archive on this thread runs the driver.
+            // If the archive runs on this thread, its invoker also runs the driver.
             final AgentInvoker below = archive.invoker() == null ? driver.sharedAgentInvoker() : archive.invoker();
             try (ConsensusModule module = ConsensusModule.launch(consensusModule(aeron, below)))
             {
@@ -84,8 +84,8 @@ final class AeronClusterMember implements Member
     }
 
     /**
-     * On this thread, or on its own if it forces what it writes: meanwhile the driver goes on, and all that comes then
-     * is forced together.
+     * Without fsync, the archive runs on this thread. With fsync it gets a separate one, so that the driver keeps
+     * receiving during an fsync, and the next fsync covers all that has arrived.
      */
     private Archive launchArchive(final AgentInvoker driver)
     {
@@ -101,7 +101,7 @@ final class AeronClusterMember implements Member
                 .idleStrategySupplier(() -> new BackoffIdleStrategy(10, 20, MIN_PARK_NS, MAX_PARK_NS))));
         while (!archive.isDone())
         {
-            // It waits for the driver.
+            // The archive needs a running driver to start.
             driver.invoke();
         }
         return archive.join();
@@ -141,7 +141,7 @@ final class AeronClusterMember implements Member
         }
     }
 
-    /** Where the consensus module waits in a call, what it waits for runs. */
+    /** Runs the driver and the archive whenever the consensus module waits for them inside a call. */
     private record InvokingIdle(AgentInvoker below) implements IdleStrategy
     {
         @Override
@@ -165,7 +165,7 @@ final class AeronClusterMember implements Member
         @Override
         public void reset()
         {
-            // Nothing is counted.
+            // This strategy has no state.
         }
     }
 }

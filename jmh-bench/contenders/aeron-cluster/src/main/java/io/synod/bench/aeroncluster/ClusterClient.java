@@ -20,7 +20,7 @@ import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
-/** A session with the cluster; a new one when the cluster has closed the old. One thread, with its driver in it. */
+/** A client that opens a new session when the cluster closes one. Its thread also runs its media driver. */
 final class ClusterClient implements Client, EgressListener
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -30,7 +30,7 @@ final class ClusterClient implements Client, EgressListener
     private final ClusterSetup setup;
     private final OneThreadDriver driver;
     private final BufferClaim claim = new BufferClaim();
-    /** Cluster header, number, and the rest of the command, for one that is longer than a datagram. */
+    /** The cluster header, the number and the rest of a command that is longer than a datagram. */
     private final DirectBufferVector[] parts = {
         new DirectBufferVector(), new DirectBufferVector(), new DirectBufferVector()};
     private final UnsafeBuffer numberBuffer = new UnsafeBuffer(new byte[Long.BYTES]);
@@ -84,7 +84,7 @@ final class ClusterClient implements Client, EgressListener
         }
         catch (final TimeoutException ex)
         {
-            // While they elect, nobody answers.
+            // No member responds during an election.
             CloseHelper.quietClose(attempt);
             attempt = null;
         }
@@ -163,7 +163,7 @@ final class ClusterClient implements Client, EgressListener
         final long nowNs = System.nanoTime();
         if (nowNs - keepAliveNs > KEEP_ALIVE_NS && !cluster.isClosed())
         {
-            // Not heard while there is no leader, and sent again.
+            // A keep-alive is lost while there is no leader; the next one replaces it.
             cluster.sendKeepAlive();
             keepAliveNs = nowNs;
         }

@@ -27,9 +27,9 @@ final class ClusterOptions
     private static final int CATCH_UP_PORT = 3;
     private static final int ARCHIVE_PORT = 4;
 
-    // As fast as it stably goes. With a member dead an election always lasts its whole timeout.
+    // The shortest stable timeouts. While a member is dead, an election always lasts its whole timeout.
     private static final int HEARTBEAT_MS = 20;
-    // Synod's default. Its default leader timeout is the same as this timeout.
+    // Synod's default heartbeat interval. TIMEOUT_MS equals Synod's default leader timeout.
     private static final int EQUAL_HEARTBEAT_MS = 60;
     private static final int TIMEOUT_MS = 300;
     private static final int ELECTION_MS = 100;
@@ -49,13 +49,13 @@ final class ClusterOptions
         this.setup = setup;
         this.memberId = memberId;
         driver = OneThreadDriver.context(setup, memberId)
-            // The archive of the leader is one of those that have to hear the log.
+            // The leader's archive reads the log as a spy, and must count as a subscriber.
             .spiesSimulateConnection(true);
     }
 
-    static String endpoint(final ClusterSetup setup, final int seatId, final int offset)
+    static String endpoint(final ClusterSetup setup, final int processId, final int offset)
     {
-        return "127.0.0.1:" + (setup.port(seatId) + offset);
+        return "127.0.0.1:" + (setup.port(processId) + offset);
     }
 
     static String channel(final ClusterSetup setup)
@@ -99,7 +99,7 @@ final class ClusterOptions
         return new Archive.Context()
             .aeronDirectoryName(driver.aeronDirectoryName())
             .archiveDir(new File(setup.directoryOf(memberId).toFile(), "archive"))
-            // With the driver's files, which go at each start: a member that was killed can come back at once.
+            // The driver's directory is deleted at each start, so a killed member can restart at once.
             .markFileDir(new File(driver.aeronDirectoryName()))
             .controlChannel("aeron:udp?endpoint=" + endpoint(setup, memberId, ARCHIVE_PORT))
             .localControlChannel(LOCAL_CONTROL_CHANNEL)

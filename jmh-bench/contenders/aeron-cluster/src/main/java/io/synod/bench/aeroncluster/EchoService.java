@@ -20,7 +20,7 @@ final class EchoService implements ClusteredService
     private Cluster cluster;
     private volatile boolean isLeader;
 
-    /** For any thread. */
+    /** Any thread may call this. */
     boolean isLeader()
     {
         return isLeader;
@@ -47,7 +47,7 @@ final class EchoService implements ClusteredService
         final int length,
         final Header header)
     {
-        // On a follower the claim is one of memory that nobody sends.
+        // On a follower, the claim returns a dummy buffer that is never sent.
         long position = session.tryClaim(Long.BYTES, claim);
         while (position == Publication.BACK_PRESSURED || position == Publication.ADMIN_ACTION)
         {

@@ -6,8 +6,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Yields on the leader, whose service answers the client, and steps back on a follower, for whose service nobody waits:
- * there are fewer processors than threads.
+ * Yields on the leader, whose service responds to the client. Backs off on a follower, whose service no client waits
+ * for, because there are fewer cores than threads.
  */
 final class ServiceIdle implements IdleStrategy
 {

@@ -11,21 +11,19 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.KV;
 import org.agrona.DirectBuffer;
 
-import io.synod.bench.system.AckQueue;
-import io.synod.bench.system.Client;
+import io.synod.bench.system.AsyncClient;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 
-/** Puts one key again and again, or watched keys in turn, without waiting for the answer. */
-final class EtcdClient implements Client
+/** Puts one key repeatedly, or the watched keys in turn, without waiting for responses. */
+final class EtcdClient extends AsyncClient
 {
-    /** An option of the setup: how many keys are put in turn, each of which has a watcher; 0 for a key without one. */
+    /** An option of the setup: the number of keys, each with a watcher. With 0, there is one key and no watcher. */
     private static final String WATCHERS = "bench.watchers";
     private static final int LIMIT = 1 << 14;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
     private static final ByteSequence KEY = ByteSequence.from("bench", StandardCharsets.US_ASCII);
 
-    private final AckQueue ended = new AckQueue(LIMIT);
     private final io.etcd.jetcd.Client client;
     private final KV store;
     private final boolean isReading;
@@ -34,6 +32,7 @@ final class EtcdClient implements Client
 
     private EtcdClient(final io.etcd.jetcd.Client client, final boolean isReading)
     {
+        super(LIMIT);
         this.isReading = isReading;
         this.client = client;
         store = client.getKVClient();
@@ -42,7 +41,7 @@ final class EtcdClient implements Client
     static EtcdClient connect(final ClusterSetup setup) throws Exception
     {
         final int leaderId = awaitLeader(setup);
-        // The leader first, because the first that answers is taken: another would cost one hop more.
+        // List the leader first: the client uses the first server that responds, and a follower would add a hop.
         final String servers = IntStream.range(0, setup.members())
             .map(i -> (leaderId + i) % setup.members())
             .mapToObj(id -> "127.0.0.1:" + setup.port(id))
@@ -64,7 +63,7 @@ final class EtcdClient implements Client
         {
             for (int id = 0; id < setup.members(); id++)
             {
-                if (new EtcdStatus(EtcdMember.url(setup, id, 0)).isLeader())
+                if (new EtcdStatus(EtcdContender.url(setup, id, 0)).isLeader())
                 {
                     return id;
                 }
@@ -76,32 +75,20 @@ final class EtcdClient implements Client
     @Override
     public boolean offer(final long number, final DirectBuffer command, final int length)
     {
-        if (watched != null && !watched.isReady() || !ended.begin())
+        if (watched != null && !watched.isReady() || !begin())
         {
             return false;
         }
         if (isReading)
         {
-            ended.follow(number, store.get(KEY));
+            follow(number, store.get(KEY));
             return true;
         }
         final byte[] value = new byte[length];
         command.getBytes(0, value);
         final ByteSequence bytes = ByteSequence.from(value);
-        ended.follow(number, watched == null ? store.put(KEY, bytes) : watched.put(bytes));
+        follow(number, watched == null ? store.put(KEY, bytes) : watched.put(bytes));
         return true;
-    }
-
-    @Override
-    public int poll(final Acks acks)
-    {
-        return ended.poll(acks);
-    }
-
-    @Override
-    public boolean awaitAck(final long atMostNs)
-    {
-        return ended.await(atMostNs);
     }
 
     @Override

@@ -3,18 +3,23 @@ package io.synod.bench.etcd;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** etcd, a server beside each member process, and the Java client. */
+/** etcd: a server as a child of each member process, and the Java client. */
 public class EtcdContender implements Contender
 {
-    /** Names the program where it is elsewhere. */
+    /** An option of the setup: the path of the server. */
     private static final String PROGRAM = "etcd.program";
     private static final String USUAL_PROGRAM = "/usr/bin/etcd";
+    private static final int PEER_PORT = 1;
 
     @Override
     public String name()
@@ -26,20 +31,46 @@ public class EtcdContender implements Contender
     public String settings(final ClusterSetup setup)
     {
         return "asynchronous put of one key, client connected to the leader; heartbeat every " +
-            EtcdMember.heartbeatMs(setup) + " ms, election timeout " + EtcdMember.electionMs(setup) +
-            " ms; every command is forced to disk: " + (setup.isForced() ?
-            "as asked" : "it cannot do without, so its directory should be in memory");
+            heartbeatMs(setup) + " ms, election timeout " + electionMs(setup) +
+            " ms; every command is synced: " + (setup.isForced() ?
+            "as asked" : "etcd has no other mode, so its directory should be in memory");
     }
 
-    static String program(final ClusterSetup setup)
+    private static int heartbeatMs(final ClusterSetup setup)
     {
-        return setup.options().getOrDefault(PROGRAM, USUAL_PROGRAM);
+        return setup.failOver() == FailOver.FAST ? 20 : 100;
+    }
+
+    private static int electionMs(final ClusterSetup setup)
+    {
+        return setup.failOver() == FailOver.FAST ? 300 : 1000;
+    }
+
+    static String url(final ClusterSetup setup, final int memberId, final int offset)
+    {
+        return "http://127.0.0.1:" + (setup.port(memberId) + offset);
     }
 
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId) throws Exception
     {
-        return EtcdMember.start(setup, memberId);
+        final Path directory = Files.createDirectories(setup.directoryOf(memberId));
+        final String peers = IntStream.range(0, setup.members())
+            .mapToObj(id -> "member-" + id + "=" + url(setup, id, PEER_PORT)).collect(Collectors.joining(","));
+        final List<String> command = List.of(
+            setup.options().getOrDefault(PROGRAM, USUAL_PROGRAM),
+            "--name", "member-" + memberId,
+            "--data-dir", directory.resolve("etcd").toString(),
+            "--listen-client-urls", url(setup, memberId, 0),
+            "--advertise-client-urls", url(setup, memberId, 0),
+            "--listen-peer-urls", url(setup, memberId, PEER_PORT),
+            "--initial-advertise-peer-urls", url(setup, memberId, PEER_PORT),
+            "--initial-cluster", peers,
+            "--heartbeat-interval", Integer.toString(heartbeatMs(setup)),
+            "--election-timeout", Integer.toString(electionMs(setup)),
+            "--log-level", "error");
+        return Member.ofProgram(
+            command, directory.resolve("etcd.log"), new EtcdStatus(url(setup, memberId, 0))::isLeader);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks a server who it is, and who leads. */
+/** Asks a server for its own id and for the id of the leader. */
 final class EtcdStatus
 {
     private static final Duration TIMEOUT = Duration.ofMillis(200);

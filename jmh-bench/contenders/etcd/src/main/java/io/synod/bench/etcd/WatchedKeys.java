@@ -14,7 +14,7 @@ import io.etcd.jetcd.KV;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchResponse;
 
-/** Keys with a watcher each, which are put in turn. A put has ended when the watcher of its key knows of it. */
+/** Keys that are put in turn, each with a watcher. A put completes when that watcher has received its event. */
 final class WatchedKeys
 {
     private final KV store;
@@ -27,7 +27,7 @@ final class WatchedKeys
         awaited = new AtomicReferenceArray<>(count);
     }
 
-    /** Returns when all watchers have begun. */
+    /** Returns when all watches are established. */
     static WatchedKeys open(final Client client, final int count) throws InterruptedException, TimeoutException
     {
         final WatchedKeys keys = new WatchedKeys(client.getKVClient(), count);
@@ -36,7 +36,7 @@ final class WatchedKeys
         for (int i = 0; i < count; i++)
         {
             final int key = i;
-            client.getWatchClient().watch(key(key), option, told -> keys.onTold(key, told, begun));
+            client.getWatchClient().watch(key(key), option, event -> keys.onEvent(key, event, begun));
         }
         if (!begun.await(1, TimeUnit.MINUTES))
         {
@@ -50,19 +50,19 @@ final class WatchedKeys
         return ByteSequence.from("watched-" + number, StandardCharsets.US_ASCII);
     }
 
-    private void onTold(final int key, final WatchResponse told, final CountDownLatch begun)
+    private void onEvent(final int key, final WatchResponse event, final CountDownLatch begun)
     {
-        if (told.isCreatedNotify())
+        if (event.isCreatedNotify())
         {
             begun.countDown();
         }
-        if (!told.getEvents().isEmpty())
+        if (!event.getEvents().isEmpty())
         {
             awaited.get(key).complete(null);
         }
     }
 
-    /** Whether the watcher of the next key knows of its last put. */
+    /** Whether the watcher of the next key has received its last put. */
     boolean isReady()
     {
         final CompletableFuture<Void> last = awaited.get(next);
@@ -72,14 +72,14 @@ final class WatchedKeys
     /** Puts the next key. */
     CompletableFuture<Void> put(final ByteSequence value)
     {
-        final CompletableFuture<Void> told = new CompletableFuture<>();
-        awaited.set(next, told);
+        final CompletableFuture<Void> event = new CompletableFuture<>();
+        awaited.set(next, event);
         store.put(key(next), value).exceptionally(failed ->
         {
-            told.completeExceptionally(failed);
+            event.completeExceptionally(failed);
             return null;
         });
         next = (next + 1) % awaited.length();
-        return told;
+        return event;
     }
 }

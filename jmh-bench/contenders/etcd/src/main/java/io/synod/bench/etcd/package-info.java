@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * etcd: a command puts one key, many under way at once. The server is the one that is installed on the machine.
+ * etcd: each command is an asynchronous put. The server must be installed on the machine.
  *
  * <p>May import {@code system}.
  */

@@ -13,7 +13,7 @@ import io.synod.etcd.EtcdGateway;
 import io.synod.node.SynodNode;
 import io.synod.store.StoreMachine;
 
-/** Members of Synod that speak etcd's protocol, and the client that etcd is put under load with. */
+/** Synod members with the etcd gateway, and the same client as etcd. */
 public final class GatewayContender extends EtcdContender
 {
     private final SynodContender synod = new SynodContender();

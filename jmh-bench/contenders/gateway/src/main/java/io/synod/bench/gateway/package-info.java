@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Synod as etcd's clients see it, under the same load as etcd. May import bench.etcd, bench.synod, bench.system, the
+ * Synod's etcd gateway, under the same load as etcd. May import bench.etcd, bench.synod, bench.system, the
  * gateway and what is below it.
  */
 package io.synod.bench.gateway;

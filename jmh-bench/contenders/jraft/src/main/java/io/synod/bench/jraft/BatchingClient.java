@@ -11,22 +11,17 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-import io.synod.bench.system.AckQueue;
-import io.synod.bench.system.Client;
+import io.synod.bench.system.AsyncClient;
 import io.synod.bench.system.ClusterSetup;
 
-/**
- * Sends what was offered without a pause as one request, and does not wait for its answer. Limits as the client of
- * JRaft's key-value store has them.
- */
-final class BatchingClient implements Client
+/** Batches consecutive commands into one asynchronous request, with the limits of JRaft's key-value client. */
+final class BatchingClient extends AsyncClient
 {
     private static final int LIMIT = 1 << 14;
     private static final String BATCH = "100";
     private static final int BATCH_LENGTH = 32 << 10;
     private static final long TIMEOUT_MS = TimeUnit.SECONDS.toMillis(10);
 
-    private final AckQueue ended = new AckQueue(LIMIT);
     private final ExpandableArrayBuffer commands = new ExpandableArrayBuffer(2 * BATCH_LENGTH);
     private final LeaderFinder finder;
     private final int batch;
@@ -37,6 +32,7 @@ final class BatchingClient implements Client
 
     private BatchingClient(final LeaderFinder finder, final int batch)
     {
+        super(LIMIT);
         this.finder = finder;
         this.batch = batch;
     }
@@ -57,7 +53,7 @@ final class BatchingClient implements Client
     @Override
     public boolean offer(final long number, final DirectBuffer command, final int length)
     {
-        if (finder.leader() == null || !ended.begin())
+        if (finder.leader() == null || !begin())
         {
             return false;
         }
@@ -106,19 +102,13 @@ final class BatchingClient implements Client
     @Override
     public int poll(final Acks acks)
     {
-        // Polls come between commands that are due together: only one without a command before it ends a request.
+        // The load also polls within a burst, so send a batch only if nothing was offered since the last poll.
         if (count > 0 && !hasMore)
         {
             send();
         }
         hasMore = false;
-        return ended.poll(acks);
-    }
-
-    @Override
-    public boolean awaitAck(final long atMostNs)
-    {
-        return ended.await(atMostNs);
+        return super.poll(acks);
     }
 
     @Override
@@ -127,7 +117,7 @@ final class BatchingClient implements Client
         finder.close();
     }
 
-    /** Waits for the answer to one request, on a thread of Bolt. */
+    /** Receives the response to one request, on one of Bolt's threads. */
     private final class Answer implements InvokeCallback
     {
         private final long from;
@@ -148,7 +138,7 @@ final class BatchingClient implements Client
             {
                 for (int i = 0; i < commandCount; i++)
                 {
-                    ended.acked(from + i);
+                    acked(from + i);
                 }
                 return;
             }
@@ -160,7 +150,7 @@ final class BatchingClient implements Client
         {
             for (int i = 0; i < commandCount; i++)
             {
-                ended.lost();
+                lost();
             }
         }
 

@@ -10,12 +10,12 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 
-/** Hands commands of clients to the log, and answers when the state machine is told of them. */
+/** Appends a client's commands to the log, and responds when the state machine applies them. */
 final class CommandsProcessor implements RpcProcessor<Frame>
 {
     private final Supplier<Node> node;
 
-    /** To be registered before the node is started. */
+    /** Register this before the node starts. */
     CommandsProcessor(final Supplier<Node> node)
     {
         this.node = node;
@@ -38,7 +38,7 @@ final class CommandsProcessor implements RpcProcessor<Frame>
     @Override
     public Executor executor()
     {
-        // What is done here never waits: on the thread that has read the request, and in the order of requests.
+        // Handling never blocks, so it runs on the I/O thread, which keeps the requests in order.
         return Runnable::run;
     }
 }

@@ -9,12 +9,12 @@ import com.alipay.remoting.rpc.ResponseCommand;
 import com.alipay.remoting.rpc.protocol.RpcRequestCommand;
 import com.alipay.remoting.rpc.protocol.RpcResponseCommand;
 
-/** What travels between client and leader, as bytes: commands one behind the other, or the answer to them. */
+/** The bytes of a request, which are consecutive commands, or of its response. */
 final class Frame
 {
-    /** A majority has them. */
+    /** The commands are committed. */
     static final Frame DECIDED = new Frame(new byte[] {1});
-    /** This member does not lead, or does not any more: perhaps a majority has them, perhaps not. */
+    /** The member is not the leader, so the outcome of the commands is unknown. */
     static final Frame UNKNOWN = new Frame(new byte[] {0});
 
     private final byte[] bytes;
@@ -35,13 +35,13 @@ final class Frame
         return bytes.length == 1 && bytes[0] == DECIDED.bytes[0];
     }
 
-    /** To be called by each process before it sends or hears any. */
+    /** Each process must call this before it sends or receives a frame. */
     static void register()
     {
         CustomSerializerManager.registerCustomSerializer(Frame.class.getName(), new Plain());
     }
 
-    /** Bolt's usual serialization looks at the fields of each object. */
+    /** Sends the bytes as they are, because Bolt's default serialization uses reflection. */
     private static final class Plain extends DefaultCustomSerializer
     {
         @Override

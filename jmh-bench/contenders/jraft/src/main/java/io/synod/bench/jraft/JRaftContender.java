@@ -20,7 +20,7 @@ public final class JRaftContender implements Contender
     @Override
     public List<String> jvmOptions()
     {
-        // JRaft sets the first itself, but later than Bolt reads it: what came together is to stay in its order.
+        // The first flag keeps requests in order. JRaft sets it too, but only after Bolt has read it.
         return List.of(
             "-Dbolt.rpc.dispatch-msg-list-in-default-executor=false", "-Djava.net.preferIPv4Stack=true");
     }

@@ -21,7 +21,7 @@ import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 
-/** A node, its log and its server. */
+/** A JRaft node with its log and its RPC server. */
 final class JRaftMember implements Member
 {
     static final String GROUP = "bench";
@@ -43,7 +43,7 @@ final class JRaftMember implements Member
     static JRaftMember start(final ClusterSetup setup, final int memberId) throws IOException
     {
         Frame.register();
-        // JRaft would make its server for all addresses of the machine.
+        // By default, JRaft would listen on all addresses of the machine.
         final BoltRpcServer server = new BoltRpcServer(
             new com.alipay.remoting.rpc.RpcServer("127.0.0.1", setup.port(memberId), true));
         RaftRpcServerFactory.addRaftRequestProcessors(server);
@@ -108,7 +108,7 @@ final class JRaftMember implements Member
         }
     }
 
-    /** Has no state. On the leader each entry has somebody who waits for it. */
+    /** A stateless state machine. On the leader, it completes each entry's callback. */
     private static final class Answers extends StateMachineAdapter
     {
         @Override

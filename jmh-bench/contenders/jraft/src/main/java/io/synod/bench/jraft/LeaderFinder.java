@@ -16,7 +16,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Asks the members who leads, on a thread of its own, until one does that can be reached. */
+/** Polls the members on a separate thread, until they name a leader that is reachable. */
 final class LeaderFinder implements AutoCloseable
 {
     private static final int ASK_MS = 200;
@@ -34,13 +34,13 @@ final class LeaderFinder implements AutoCloseable
         thread.execute(this::find);
     }
 
-    /** The connections that are there already. */
+    /** The client that holds the open connections. */
     RpcClient client()
     {
         return members.getRpcClient();
     }
 
-    /** Who leads, as far as is known; null while nobody does. */
+    /** The known leader; null if there is none. */
     Endpoint leader()
     {
         return leader;
@@ -60,7 +60,7 @@ final class LeaderFinder implements AutoCloseable
         return leader;
     }
 
-    /** This one does not lead any more. Told by many requests at once; the first lets another be found. */
+    /** Reports a lost leader. Many requests may do so at once; the first starts a new search. */
     synchronized void onLost(final Endpoint former)
     {
         if (former.equals(leader) && !thread.isShutdown())
@@ -80,7 +80,7 @@ final class LeaderFinder implements AutoCloseable
             }
             catch (final TimeoutException ex)
             {
-                // Nobody has answered: asked again.
+                // No member has responded, so ask again.
                 leader = null;
             }
             catch (final InterruptedException ex)
@@ -102,7 +102,7 @@ final class LeaderFinder implements AutoCloseable
             return null;
         }
         final PeerId peer = table.selectLeader(JRaftMember.GROUP);
-        // Followers name a leader that has died until they miss it.
+        // Followers keep naming a dead leader until their election timeout.
         return peer != null && members.getRpcClient().checkConnection(peer.getEndpoint(), true) ?
             peer.getEndpoint() : null;
     }

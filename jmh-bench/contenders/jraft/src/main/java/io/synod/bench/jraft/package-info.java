@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * SOFA-JRaft: a log entry holds the commands of one request, many requests under way at once.
+ * SOFA-JRaft: a log entry holds the commands of one request, and many requests are in flight.
  *
  * <p>May import {@code system}.
  */

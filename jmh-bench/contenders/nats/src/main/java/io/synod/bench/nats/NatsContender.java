@@ -4,10 +4,9 @@ package io.synod.bench.nats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
-import org.agrona.CloseHelper;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
@@ -21,8 +20,6 @@ public final class NatsContender implements Contender
     private static final String PROGRAM = "nats.program";
     private static final String DEBIAN_PROGRAM = "/usr/sbin/nats-server";
     private static final int ROUTE_PORT = 1;
-    /** The pipe to its input closes when this process exits, for whatever reason. */
-    private static final String DIES_WITH_ITS_INPUT = "\"$@\" & server=$!; cat > /dev/null; kill -9 $server";
 
     @Override
     public String name()
@@ -55,16 +52,9 @@ public final class NatsContender implements Contender
         }
         final Path directory = Files.createDirectories(setup.directoryOf(memberId));
         final Path config = Files.writeString(directory.resolve("nats.conf"), config(setup, memberId));
-        final Process process =
-            new ProcessBuilder("/bin/sh", "-c", DIES_WITH_ITS_INPUT, "sh", program, "-c", config.toString())
-                .directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(directory.resolve("nats.log").toFile()).start();
         // Every server leads some streams, so member 0 stands in for the leader.
-        return Member.of(() -> memberId == 0, () ->
-        {
-            CloseHelper.quietClose(process.getOutputStream());
-            process.onExit().join();
-        });
+        return Member.ofProgram(
+            List.of(program, "-c", config.toString()), directory.resolve("nats.log"), () -> memberId == 0);
     }
 
     private static String config(final ClusterSetup setup, final int memberId)
@@ -72,7 +62,8 @@ public final class NatsContender implements Contender
         final String routes = IntStream.range(0, setup.members()).filter(id -> id != memberId)
             .mapToObj(id -> "\"nats://" + address(setup, id, ROUTE_PORT) + "\"").collect(Collectors.joining(", "));
         return "server_name: member" + memberId + "\nlisten: \"" + address(setup, memberId, 0) + "\"\n" +
-            "jetstream { store_dir: \"store\"" + (setup.isForced() ? ", sync_interval: always" : "") + " }\n" +
+            "jetstream { store_dir: \"" + setup.directoryOf(memberId).resolve("store") + "\"" +
+            (setup.isForced() ? ", sync_interval: always" : "") + " }\n" +
             "cluster { name: bench, listen: \"" + address(setup, memberId, ROUTE_PORT) + "\", routes: [" + routes +
             "] }\n";
     }

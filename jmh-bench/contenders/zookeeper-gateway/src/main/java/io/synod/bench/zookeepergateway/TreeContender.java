@@ -22,7 +22,7 @@ import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.GatewayConfig;
 import io.synod.zookeeper.ZooKeeperGateway;
 
-/** Members as {@code synod zookeeper} starts them, and the client that ZooKeeper is put under load with. */
+/** Members configured as by {@code synod zookeeper}, with the same client as ZooKeeper. */
 public final class TreeContender extends ZooKeeperContender
 {
     @Override
@@ -35,7 +35,7 @@ public final class TreeContender extends ZooKeeperContender
     public List<String> jvmOptions()
     {
         final List<String> options = new ArrayList<>(super.jvmOptions());
-        // As its users have it.
+        // Keep the bounds checks, as a default installation does.
         options.add("-Dagrona.disable.bounds.checks=false");
         return options;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Synod as ZooKeeper's clients see it.
+ * Synod's ZooKeeper gateway, under the same load as ZooKeeper.
  *
  * <p>May import {@code zookeeper}, {@code synod} and {@code system}.
  */

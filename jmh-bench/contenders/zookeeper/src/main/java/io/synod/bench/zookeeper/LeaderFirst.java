@@ -17,7 +17,7 @@ import org.apache.zookeeper.client.HostProvider;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** The servers, the leader first: a client of another would pay one hop more for each command. */
+/** Offers the leader to the client first, because a follower would add a hop to each command. */
 final class LeaderFirst implements HostProvider
 {
     private static final int TIMEOUT_MS = 200;
@@ -57,7 +57,7 @@ final class LeaderFirst implements HostProvider
         return servers.get(next);
     }
 
-    /** Asks as an operator would. */
+    /** Uses the four-letter command {@code srvr}. */
     private static boolean isLeader(final InetSocketAddress server)
     {
         try (Socket socket = new Socket())

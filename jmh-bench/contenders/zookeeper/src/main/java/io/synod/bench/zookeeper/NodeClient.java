@@ -13,34 +13,33 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-import io.synod.bench.system.AckQueue;
-import io.synod.bench.system.Client;
+import io.synod.bench.system.AsyncClient;
 import io.synod.bench.system.ClusterSetup;
 
-/** Sets one node's data again and again, without waiting for the answer. */
-final class NodeClient implements Client
+/** Sets the data of one znode repeatedly, without waiting for responses. */
+final class NodeClient extends AsyncClient
 {
     private static final int LIMIT = 1 << 14;
     private static final int SESSION_TIMEOUT_MS = 30_000;
     private static final String PATH = "/bench";
     private static final int ANY_VERSION = -1;
 
-    private final AckQueue ended = new AckQueue(LIMIT);
     private final ZooKeeper zooKeeper;
     private final AsyncCallback.StatCallback callback = (code, path, number, stat) ->
     {
         if (code == KeeperException.Code.OK.intValue())
         {
-            ended.acked((Long)number);
+            acked((Long)number);
         }
         else
         {
-            ended.lost();
+            lost();
         }
     };
 
     private NodeClient(final ZooKeeper zooKeeper)
     {
+        super(LIMIT);
         this.zooKeeper = zooKeeper;
     }
 
@@ -69,7 +68,7 @@ final class NodeClient implements Client
     @Override
     public boolean offer(final long number, final DirectBuffer command, final int length)
     {
-        if (!zooKeeper.getState().isConnected() || !ended.begin())
+        if (!zooKeeper.getState().isConnected() || !begin())
         {
             return false;
         }
@@ -77,18 +76,6 @@ final class NodeClient implements Client
         command.getBytes(0, data);
         zooKeeper.setData(PATH, data, ANY_VERSION, callback, number);
         return true;
-    }
-
-    @Override
-    public int poll(final Acks acks)
-    {
-        return ended.poll(acks);
-    }
-
-    @Override
-    public boolean awaitAck(final long atMostNs)
-    {
-        return ended.await(atMostNs);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** ZooKeeper, a server in each member process, and its own client. */
+/** ZooKeeper: a server in each member process, and ZooKeeper's Java client. */
 public class ZooKeeperContender implements Contender
 {
     @Override
@@ -20,7 +20,7 @@ public class ZooKeeperContender implements Contender
     @Override
     public List<String> jvmOptions()
     {
-        // What is set here and not in a server's file, ZooKeeper reads as properties of the process.
+        // ZooKeeper reads these settings from system properties, not from its configuration file.
         return List.of(
             "-Dzookeeper.globalOutstandingLimit=100000",
             "-Dzookeeper.digest.enabled=false",

@@ -14,7 +14,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
 
-/** A server, started as its main program starts it. */
+/** A ZooKeeper server, started in the same way as by its main class. */
 final class ZooKeeperMember extends QuorumPeerMain implements Member
 {
     static final int SYNC_LIMIT = 3;
@@ -23,7 +23,7 @@ final class ZooKeeperMember extends QuorumPeerMain implements Member
     private static final int ELECTION_PORT = 2;
     private static final int DEFAULT_TICK_MS = 2_000;
     private static final int FAST_TICK_MS = 100;
-    /** To find each other when all start at once; independent of how soon a dead leader is found. */
+    /** The time for servers that start together to find each other. It does not affect failover. */
     private static final int INIT_MS = 20_000;
 
     private ZooKeeperMember()

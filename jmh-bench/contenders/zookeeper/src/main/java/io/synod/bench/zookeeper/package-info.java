@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * ZooKeeper: a command sets the data of one node, many under way at once.
+ * ZooKeeper: each command asynchronously sets the data of one znode.
  *
  * <p>May import {@code system}.
  */

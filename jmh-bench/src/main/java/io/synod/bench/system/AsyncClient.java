@@ -7,11 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * Passes acknowledgements from a library's threads to the thread of a {@link Client}. That thread sleeps while it has
- * nothing to do: with fewer cores than threads, polling would take CPU time from the library's threads and from the
- * members' JIT compilers.
+ * A client whose acknowledgements arrive on a library's threads. The client's own thread sleeps while it has nothing to
+ * do: with fewer cores than threads, polling would take CPU time from the library and from the members' JIT compilers.
  */
-public final class AckQueue
+public abstract class AsyncClient implements Client
 {
     private static final Long LOST = -1L;
 
@@ -20,8 +19,8 @@ public final class AckQueue
     private int inFlight;
     private volatile Thread sleeper;
 
-    /** A queue for up to {@code limit} commands in flight, which must be a power of two. */
-    public AckQueue(final int limit)
+    /** A client with up to {@code limit} commands in flight, which must be a power of two. */
+    protected AsyncClient(final int limit)
     {
         this.limit = limit;
         ended = new ManyToOneConcurrentArrayQueue<>(limit);
@@ -31,7 +30,7 @@ public final class AckQueue
      * Counts a command that is about to be sent, or returns false if too many are in flight. Each counted command must
      * later be reported as {@link #acked} or {@link #lost}. Call it on the client's thread.
      */
-    public boolean begin()
+    protected final boolean begin()
     {
         if (inFlight == limit)
         {
@@ -42,13 +41,13 @@ public final class AckQueue
     }
 
     /** On any thread: a majority has the command with this number. */
-    public void acked(final long number)
+    protected final void acked(final long number)
     {
         add(number);
     }
 
     /** On any thread: a command has failed, or its outcome is unknown. */
-    public void lost()
+    protected final void lost()
     {
         add(LOST);
     }
@@ -64,7 +63,7 @@ public final class AckQueue
     }
 
     /** Reports the command as acked when its response arrives, or as lost if that is an error. */
-    public void follow(final long number, final CompletionStage<?> answer)
+    protected final void follow(final long number, final CompletionStage<?> answer)
     {
         answer.whenComplete((ignored, error) ->
         {
@@ -79,8 +78,9 @@ public final class AckQueue
         });
     }
 
-    /** On the client's thread: sleeps if commands are in flight and none has completed. */
-    public boolean await(final long atMostNs)
+    /** Sleeps if commands are in flight and none has completed. */
+    @Override
+    public final boolean awaitAck(final long atMostNs)
     {
         if (inFlight > 0 && ended.isEmpty())
         {
@@ -94,8 +94,8 @@ public final class AckQueue
         return !ended.isEmpty();
     }
 
-    /** On the client's thread: reports the acknowledged commands. */
-    public int poll(final Client.Acks acks)
+    @Override
+    public int poll(final Acks acks)
     {
         return ended.drain(number ->
         {
