@@ -68,6 +68,7 @@ public final class BenchCommand implements Runnable
 
     /** Keeps the name of a removed command, so that scripts which call it get a clear error. */
     @Command(hidden = true)
+    @SuppressWarnings("DoNotCallSuggester")
     void model()
     {
         throw new ConfigException(

@@ -35,7 +35,8 @@ final class Fixtures
         final List<ProcessUse> uses)
     {
         return new Result(
-            row, new RunSpec(contender, null), 1, new ClientResult(acks, 0, 0, 0, 1_000_000_000L, 0, latencies, List.of()),
+            row, new RunSpec(contender, null), 1,
+            new ClientResult(acks, 0, 0, 0, 1_000_000_000L, 0, latencies, List.of()),
             new Conditions(warmUp, 0, 0, 0, 0, 0), 2_000_000_000L, uses, List.of());
     }
 
