@@ -136,6 +136,8 @@
         <jackson.version>2.23.1</jackson.version>
         <jmh.version>1.37</jmh.version>
         <jazzer.version>0.30.0</jazzer.version>
+        <!-- The gateway uses classes that are not Kafka's public API, so its tests try every version of every request. -->
+        <kafka.version>4.4.0</kafka.version>
         <jcstress.version>0.16</jcstress.version>
         <junit.version>6.1.3</junit.version>
         <reactiveStreams.version>1.0.4</reactiveStreams.version>

@@ -18,8 +18,10 @@
         <synod.publicSources>io/synod/kafka/*.java</synod.publicSources>
         <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
         <netty.version>4.2.22.Final</netty.version>
-        <!-- The message classes are not Kafka's public API, so the tests try every version of every request. -->
-        <kafka.version>4.4.0</kafka.version>
+        <!-- An application with this version and its libraries tries the packaged jar. -->
+        <kafka.olderVersion>2.8.2</kafka.olderVersion>
+        <slf4j.version>1.7.36</slf4j.version>
+        <skipTests>false</skipTests>
     </properties>
 
     <dependencyManagement>
@@ -45,9 +47,26 @@
             <version>${project.version}</version>
         </dependency>
         <dependency>
+            <!-- For the command alone. -->
+            <groupId>io.synod</groupId>
+            <artifactId>synod-tools</artifactId>
+            <version>${project.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <!-- The jar has a relocated copy, so users do not inherit it. -->
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
             <version>${kafka.version}</version>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <!-- Likewise. Without it, the relocated SLF4J would print a warning. -->
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-nop</artifactId>
+            <version>${slf4j.version}</version>
+            <scope>runtime</scope>
+            <optional>true</optional>
         </dependency>
         <dependency>
             <!-- This and Snappy are called directly, to bound what they allocate. -->
@@ -61,8 +80,9 @@
             <version>1.1.10.7</version>
         </dependency>
         <dependency>
-            <groupId>io.synod</groupId>
-            <artifactId>synod-simulator</artifactId>
+            <!-- Makes certificates. -->
+            <groupId>io.netty</groupId>
+            <artifactId>netty-pkitesting</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>
@@ -78,4 +98,187 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>license-maven-plugin</artifactId>
+                <version>2.7.1</version>
+                <executions>
+                    <!-- Of the libraries that the command runs with. -->
+                    <execution>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>add-third-party</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${project.build.directory}</outputDirectory>
+                            <excludedGroups>io\.synod</excludedGroups>
+                            <excludedScopes>test</excludedScopes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-jar-plugin</artifactId>
+                <configuration>
+                    <!-- Otherwise a second build would shade the shaded jar. -->
+                    <forceCreation>true</forceCreation>
+                </configuration>
+            </plugin>
+            <plugin>
+                <!-- An application that embeds the gateway brings any version of these libraries. -->
+                <artifactId>maven-shade-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>shade</goal>
+                        </goals>
+                        <configuration>
+                            <minimizeJar>true</minimizeJar>
+                            <artifactSet>
+                                <includes>
+                                    <include>org.apache.kafka:kafka-clients</include>
+                                    <include>at.yawk.lz4:lz4-java</include>
+                                    <include>org.slf4j:*</include>
+                                </includes>
+                            </artifactSet>
+                            <filters combine.children="append">
+                                <filter>
+                                    <artifact>org.apache.kafka:kafka-clients</artifact>
+                                    <excludes>
+                                        <exclude>common/**</exclude>
+                                        <exclude>kafka/**</exclude>
+                                        <exclude>**/*.proto</exclude>
+                                        <exclude>LICENSE</exclude>
+                                        <exclude>NOTICE</exclude>
+                                        <exclude>META-INF/maven/**</exclude>
+                                        <exclude>META-INF/services/**</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
+                                    <!-- It loads its classes by name. Native code cannot be relocated, so it uses Java. -->
+                                    <artifact>at.yawk.lz4:lz4-java</artifact>
+                                    <includes>
+                                        <include>net/**</include>
+                                    </includes>
+                                    <excludes>
+                                        <exclude>net/jpountz/util/*/*/**</exclude>
+                                    </excludes>
+                                </filter>
+                                <filter>
+                                    <artifact>org.slf4j:*</artifact>
+                                    <excludes>
+                                        <exclude>META-INF/**</exclude>
+                                    </excludes>
+                                </filter>
+                            </filters>
+                            <relocations>
+                                <relocation>
+                                    <pattern>org.apache.kafka</pattern>
+                                    <shadedPattern>io.synod.kafka.shaded.kafka</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>net.jpountz</pattern>
+                                    <shadedPattern>io.synod.kafka.shaded.jpountz</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>org.slf4j</pattern>
+                                    <shadedPattern>io.synod.kafka.shaded.slf4j</shadedPattern>
+                                </relocation>
+                            </relocations>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>older-client</id>
+                        <phase>pre-integration-test</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${synod.quick}</skip>
+                            <outputDirectory>${project.build.directory}/older-client</outputDirectory>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.apache.kafka</groupId>
+                                    <artifactId>kafka-clients</artifactId>
+                                    <version>${kafka.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.lz4</groupId>
+                                    <artifactId>lz4-java</artifactId>
+                                    <version>1.7.1</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.slf4j</groupId>
+                                    <artifactId>slf4j-api</artifactId>
+                                    <version>${slf4j.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.slf4j</groupId>
+                                    <artifactId>slf4j-nop</artifactId>
+                                    <version>${slf4j.version}</version>
+                                </artifactItem>
+                            </artifactItems>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- For ./synod node: a jar that runs the command with the libraries in target/lib. -->
+                        <id>launcher</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <ant antfile="../../config/launchers.xml" target="libraries" inheritRefs="true"/>
+                                <delete>
+                                    <fileset dir="${project.build.directory}/lib"
+                                             includes="kafka-clients-*,lz4-java-*,slf4j-*"/>
+                                </delete>
+                                <ant antfile="../../config/launchers.xml" target="launcher">
+                                    <property name="launcher.jar" value="${project.build.directory}/synod-kafka.jar"/>
+                                    <property name="launcher.main" value="io.synod.tools.SynodCommand"/>
+                                    <property name="launcher.lib" value="${project.build.directory}/lib"/>
+                                    <property name="launcher.needs" value="${project.build.directory}/lib"/>
+                                </ant>
+                            </target>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>older-client</id>
+                        <phase>integration-test</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${skipTests}</skip>
+                            <target xmlns:unless="ant:unless">
+                                <java sourcefile="src/check/OlderClient.java" fork="true" failonerror="true"
+                                      timeout="300000" unless:true="${synod.quick}">
+                                    <jvmarg line="${synod.jvmFlags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                                    <classpath>
+                                        <fileset dir="${project.build.directory}" includes="older-client/*,lib/*"/>
+                                    </classpath>
+                                    <arg value="${kafka.olderVersion}"/>
+                                </java>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -6,6 +6,7 @@
 #   kubectl apply -f synod.yaml && ./rolling-update
 # Clients in the same namespace use
 #   --members 0=synod-0.synod:20110,1=synod-1.synod:20110,2=synod-2.synod:20110
+# For Kafka clients, enable kafka.listen below. They use bootstrap.servers=synod:9092, and 'synod keys sasl'.
 apiVersion: v1
 kind: Service
 metadata:
@@ -19,6 +20,7 @@ spec:
   ports:
     - {name: members, port: 20110, protocol: UDP}
     - {name: http, port: 9190}
+    - {name: kafka, port: 9092}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -36,6 +38,8 @@ data:
     http=0.0.0.0:9190
     # A member that has lost its volume rejoins automatically.
     autoReplace=true
+    # Serves Kafka clients, and enables named logs. Each pod advertises its own name: see args below.
+    #kafka.listen=0.0.0.0:9092
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -85,8 +89,17 @@ spec:
       containers:
         - name: synod
           image: synod:0.2.0
-          args: [node, --service, --config, /etc/synod/config/synod.properties, "--id=$(MEMBER)"]
+          args:
+            - node
+            - --service
+            - --config=/etc/synod/config/synod.properties
+            - --id=$(MEMBER)
+            # Clients in any namespace can resolve this name. It has no effect without kafka.listen.
+            - --set=kafka.advertise=synod-$(MEMBER).synod.$(NAMESPACE).svc:9092
           env:
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
             - name: MEMBER
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
@@ -95,6 +108,7 @@ spec:
           ports:
             - {name: members, containerPort: 20110, protocol: UDP}
             - {name: http, containerPort: 9190}
+            - {name: kafka, containerPort: 9092}
           # A member that is waiting for the others passes this probe.
           livenessProbe:
             httpGet: {path: /livez, port: http}

@@ -40,6 +40,19 @@
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
+            <artifactId>synod-gateway-kafka</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- For the programs, and for the gateway's classes in a build that does not package them. -->
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-clients</artifactId>
+            <version>${kafka.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
             <artifactId>synod-jmh-bench</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>

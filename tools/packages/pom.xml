@@ -46,6 +46,17 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-gateway-kafka</artifactId>
+            <version>${project.version}</version>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
     </dependencies>
 
     <build>
@@ -67,15 +78,25 @@
                                 <copy todir="${tree}">
                                     <fileset dir="../.." includes="synod,LICENSE,*.md,docs/**"/>
                                     <fileset dir="src" includes="synod.*,synod-backup.*"/>
-                                    <!-- The other gateway brings nothing that this one lacks. -->
-                                    <fileset file="../../gateways/etcd/target/THIRD-PARTY.txt"/>
                                 </copy>
-                                <!-- Each library once, and a launcher for each of the three commands. -->
+                                <concat destfile="${tree}/THIRD-PARTY.txt" fixlastline="true" eol="lf">
+                                    <header filtering="false">Third-party libraries, and their licences:&#10;</header>
+                                    <fileset dir="../../gateways" includes="*/target/THIRD-PARTY.txt"/>
+                                    <filterchain>
+                                        <linecontainsregexp regexp="^ +\("/>
+                                        <sortfilter/>
+                                        <tokenfilter>
+                                            <uniqfilter/>
+                                        </tokenfilter>
+                                    </filterchain>
+                                </concat>
+                                <!-- Each library once, and a launcher for the tools and for each gateway. -->
                                 <copy todir="${tree}/lib">
                                     <fileset file="../../config/jvm.flags"/>
                                     <fileset dir="../target/lib"/>
                                     <fileset dir="../../gateways/etcd/target/lib"/>
                                     <fileset dir="../../gateways/zookeeper/target/lib"/>
+                                    <fileset dir="../../gateways/kafka/target/lib"/>
                                 </copy>
                                 <property name="launcher.lib" location="${tree}/lib"/>
                                 <ant antfile="../../config/launchers.xml" target="launcher">
@@ -92,6 +113,11 @@
                                     <property name="launcher.jar" location="${tree}/lib/synod-zookeeper.jar"/>
                                     <property name="launcher.main" value="io.synod.zookeeper.command.ZooKeeperCommand"/>
                                     <property name="launcher.needs" location="../../gateways/zookeeper/target/lib"/>
+                                </ant>
+                                <ant antfile="../../config/launchers.xml" target="launcher">
+                                    <property name="launcher.jar" location="${tree}/lib/synod-kafka.jar"/>
+                                    <property name="launcher.main" value="io.synod.tools.SynodCommand"/>
+                                    <property name="launcher.needs" location="../../gateways/kafka/target/lib"/>
                                 </ant>
                                 <copy todir="${tree}/monitoring">
                                     <fileset dir="../monitoring"/>

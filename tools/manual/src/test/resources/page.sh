@@ -8,7 +8,7 @@ mount -t tmpfs tmpfs /dev/shm
 mkdir -p bin tmp var/backups/synod var/lib/synod etc/synod
 
 # A page can run only these programs, so that it cannot install a package or stop a service of this machine.
-for program in bash cat cut env etcdctl grep gunzip gzip head ls mkdir mv seq sleep sort tail tr wc; do
+for program in bash cat cut env etcdctl grep gunzip gzip head kcat ls mkdir mv seq sleep sort tail tr wc; do
     ln -s "$(type -P "$program")" bin/
 done
 cat > synod << 'END'

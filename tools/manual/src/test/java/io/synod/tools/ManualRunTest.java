@@ -34,7 +34,7 @@ final class ManualRunTest
     @BeforeAll
     static void needsNamespaces()
     {
-        assumeTrue(PageScript.canRun(), "needs ip, etcdctl, and root or user namespaces");
+        assumeTrue(PageScript.canRun(), "needs ip, etcdctl, kcat, and root or user namespaces");
     }
 
     @AfterAll

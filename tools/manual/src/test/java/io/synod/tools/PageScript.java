@@ -46,7 +46,7 @@ final class PageScript
     static boolean canRun()
     {
         return JavaProcess.isDone(Stream.concat(IN_NAMESPACES.stream(),
-            Stream.of("sh", "-c", "ip link set lo up && etcdctl --help")).toArray(String[]::new));
+            Stream.of("sh", "-c", "ip link set lo up && etcdctl --help && kcat -V")).toArray(String[]::new));
     }
 
     /** The commands that are not excused. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,14 +9,18 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.synod.options.Option;
 import io.synod.options.OptionType;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.transport.keys.Grants;
 
 import static io.synod.options.OptionType.BOOLEAN;
+import static io.synod.options.OptionType.COUNT;
 import static io.synod.options.OptionType.DURATION;
 import static io.synod.options.OptionType.PATH;
 
@@ -27,6 +32,8 @@ public final class GatewayOptions
 {
     private static final List<Option<?>> ALL = new ArrayList<>();
     private static final OptionType<String> ADDRESS = OptionType.text("`host:port`");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(?:([\\w.-]+)|\\[([\\w:.]+)]):([1-9][0-9]{0,4})");
+    private static final int MAX_PORT = 65_535;
     private static final OptionType<List<String>> URLS = OptionType.list("`id=url,...`");
 
     public static final Option<String> ETCD_LISTEN = add(Option.of("etcd.listen", ADDRESS,
@@ -60,6 +67,32 @@ public final class GatewayOptions
         Option.of("zookeeper.containerCheckInterval", DURATION,
         "How often empty containers and expired TTL nodes are deleted. The shortest value of all gateways applies.")
         .byDefault(TimeUnit.MINUTES.toNanos(1)).range("10ms", "1min"));
+
+    public static final Option<String> KAFKA_LISTEN = add(Option.of("kafka.listen", ADDRESS,
+        "Enables the Kafka gateway at this TCP address, and sets `namedLogs=true`."));
+    public static final Option<InetSocketAddress> KAFKA_ADVERTISE = add(Option.of("kafka.advertise",
+        new OptionType<>(ADDRESS.form(), GatewayOptions::parseUnresolved, GatewayOptions::formatUnresolved),
+        "The address that clients are told to connect to, as needed behind NAT. Each member has its own.")
+        .byDefault("`kafka.listen`, with the member's host in place of `0.0.0.0`", values -> null));
+    public static final Option<Boolean> KAFKA_AUTO_CREATE_TOPICS = add(Option.of("kafka.autoCreateTopics", BOOLEAN,
+        "Creates a topic when a client that may `administer` it first uses it.")
+        .byDefault(true));
+    public static final Option<Integer> KAFKA_DEFAULT_PARTITIONS = add(Option.of("kafka.defaultPartitions", COUNT,
+        "Partitions of a topic whose creator names no number.")
+        .byDefault(1).range("1", "1024"));
+    public static final Option<Boolean> KAFKA_ACCEPT_COMPACTED = add(Option.of("kafka.acceptCompacted", BOOLEAN,
+        "Accepts `cleanup.policy=compact`, and keeps the records that compaction would delete.")
+        .byDefault(false));
+    public static final Option<Grants> KAFKA_ANONYMOUS_GRANTS = add(Option.of("kafka.anonymousGrants",
+        new OptionType<>("grants, separated by spaces", GatewayOptions::parseGrants, Grants::toString),
+        "What clients may do without authenticating.")
+        .byDefault("nothing with a key file, otherwise everything", values -> null));
+    public static final Option<Integer> KAFKA_MAX_CONNECTIONS = add(Option.of("kafka.maxConnections", COUNT,
+        "Open connections of this gateway. Further ones are closed immediately.")
+        .byDefault(4096).range("1", "1048576"));
+    public static final Option<Long> KAFKA_PRODUCER_EXPIRY = add(Option.of("kafka.producerExpiry", DURATION,
+        "How long a partition remembers an unused idempotent producer.")
+        .byDefault(TimeUnit.DAYS.toNanos(1)).range("1s", "366d"));
 
     public static final Option<Path> CERT_FILE = add(Option.of("gateway.certFile", PATH,
         "PEM certificate. Enables TLS on the gateways."));
@@ -126,6 +159,36 @@ public final class GatewayOptions
                 TRUSTED_CA_FILE + " in an options file), with the authorities that issue client certificates");
         }
         return true;
+    }
+
+    /** Parses an address without resolving it: clients resolve the host, and this machine may be unable to. */
+    public static InetSocketAddress parseUnresolved(final String name, final String text)
+    {
+        final Matcher parts = HOST_AND_PORT.matcher(text);
+        if (!parts.matches() || Integer.parseInt(parts.group(3)) > MAX_PORT)
+        {
+            throw new ConfigException(name + "=" + text + " must be a host and a port, as in broker0.example.com:9092");
+        }
+        return InetSocketAddress.createUnresolved(
+            parts.group(parts.group(1) == null ? 2 : 1), Integer.parseInt(parts.group(3)));
+    }
+
+    private static String formatUnresolved(final InetSocketAddress address)
+    {
+        final String host = address.getHostString();
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
+    }
+
+    private static Grants parseGrants(final String name, final String text)
+    {
+        try
+        {
+            return Grants.parse(List.of(text.strip().split(" +")));
+        }
+        catch (final ConfigException ex)
+        {
+            throw new ConfigException(name + ": " + ex.getMessage());
+        }
     }
 
     private static Map<Integer, String> parseUrls(final String name, final String text)

@@ -14,6 +14,7 @@ import io.synod.tools.cli.GatewayOptions;
 /** The protocols that a server can offer. The state machine of a later one includes those of the earlier ones. */
 public enum GatewayKind
 {
+    KAFKA("Kafka", GatewayOptions.KAFKA_LISTEN, "127.0.0.1:9092", "named logs"),
     ETCD("etcd", GatewayOptions.ETCD_LISTEN, "127.0.0.1:2379", "key-value store"),
     ZOOKEEPER("ZooKeeper", GatewayOptions.ZOOKEEPER_LISTEN, "127.0.0.1:2181", "ZooKeeper tree");
 

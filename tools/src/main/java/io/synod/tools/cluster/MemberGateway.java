@@ -27,7 +27,7 @@ public interface MemberGateway extends AutoCloseable
      */
     void configure(InetSocketAddress address, OptionValues options);
 
-    /** Creates the state machine that a member in this process must host. */
+    /** Creates the state machine that a member in this process must host; null if any will do. */
     ReplicatedStateMachine newMachine();
 
     /**

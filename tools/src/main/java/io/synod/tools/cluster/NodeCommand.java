@@ -35,6 +35,9 @@ import static io.synod.tools.cluster.GatewayFlags.with;
         "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
         "  synod node --id 0 --dir data/0 --members $M",
         "",
+        "A single member that serves Kafka clients:",
+        "  synod node --id 0 --dir data --members 0=127.0.0.1:20110 --kafka 127.0.0.1:9092",
+        "",
         "All options are listed in docs/reference/options.md.",
         "",
         "Exit codes: 0 stopped on request; 2 an option, address or directory is unusable; 4 the member was removed " +
@@ -86,7 +89,7 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
         paramLabel = "HOST[:PORT]",
         description = "The member's UDP address to bind, if it differs from the one in --members, as in a container " +
             "or behind NAT. 0.0.0.0 binds all interfaces. Unlike in 'synod etcd' and 'synod zookeeper', this is not " +
-            "a gateway's TCP address: see --etcd and --zookeeper.")
+            "a gateway's TCP address: see --etcd, --zookeeper and --kafka.")
     private String listen;
 
     @Option(
@@ -138,6 +141,20 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
         description = "With --zookeeper: the digest identity that passes every ACL check. Other local users can see " +
             "a command line, so prefer zookeeper.superDigest in the options file. Default: none.")
     private String superDigest;
+
+    @Option(
+        names = "--kafka",
+        paramLabel = "HOST:PORT",
+        description = "Serves Kafka clients at this TCP address, and enables named logs. Members without it need " +
+            "namedLogs=true.")
+    private String kafka;
+
+    @Option(
+        names = "--kafka-advertise",
+        paramLabel = "HOST:PORT",
+        description = "With --kafka: the address that clients are told to connect to, as needed behind NAT. " +
+            "Default: that address, with the member's host in place of 0.0.0.0.")
+    private String kafkaAdvertised;
 
     @Mixin
     private GatewayFlags gatewayFlags = new GatewayFlags();
@@ -192,7 +209,8 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
         requireGateway(kinds.contains(GatewayKind.ETCD), "--etcd 127.0.0.1:2379", "--client-urls");
         requireGateway(kinds.contains(GatewayKind.ZOOKEEPER), "--zookeeper 127.0.0.1:2181",
             "--zookeeper-admin", "--zookeeper-max-session-timeout", "--super-digest");
-        requireGateway(!kinds.isEmpty(), "--etcd 127.0.0.1:2379 or --zookeeper 127.0.0.1:2181",
+        requireGateway(kinds.contains(GatewayKind.KAFKA), "--kafka 127.0.0.1:9092", "--kafka-advertise");
+        requireGateway(!kinds.isEmpty(), "--etcd 127.0.0.1:2379, --zookeeper 127.0.0.1:2181 or --kafka 127.0.0.1:9092",
             "--cert-file", "--key-file", "--trusted-ca-file", "--client-cert-auth");
         if (!kinds.contains(GatewayKind.ETCD))
         {
@@ -231,6 +249,9 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
     {
         OptionValues values = with(gatewayFlags.applyTo(given), GatewayOptions.ETCD_LISTEN, "--etcd", etcd);
         values = with(values, GatewayOptions.ETCD_CLIENT_URLS, "--client-urls", clientUrls);
+        values = with(values, GatewayOptions.KAFKA_LISTEN, "--kafka", kafka);
+        values = with(values, GatewayOptions.KAFKA_ADVERTISE, "--kafka-advertise",
+            kafkaAdvertised == null ? null : GatewayOptions.parseUnresolved("--kafka-advertise", kafkaAdvertised));
         values = with(values, GatewayOptions.ZOOKEEPER_LISTEN, "--zookeeper", zookeeper);
         values = with(values, GatewayOptions.ZOOKEEPER_ADMIN, "--zookeeper-admin", zookeeperAdmin);
         values = with(values, GatewayOptions.ZOOKEEPER_SUPER_DIGEST, "--super-digest", superDigest);

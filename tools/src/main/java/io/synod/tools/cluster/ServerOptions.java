@@ -26,6 +26,7 @@ import io.synod.tools.cli.GatewayOptions;
 public record ServerOptions(
     NodeSetup member, ClientConfig client, OptionValues gateways, List<GatewayKind> kinds, String warning)
 {
+    private static final String NAMED_LOGS = "namedLogs";
     private static final String COMMAND_LENGTH = "limits.maxCommandLength";
     private static final String BATCH_LENGTH = "limits.maxBatchLength";
 
@@ -46,7 +47,12 @@ public record ServerOptions(
         final OptionValues gateways = flags.apply(parseGateways(member));
         final List<GatewayKind> kinds =
             Arrays.stream(GatewayKind.values()).filter(kind -> gateways.isSet(kind.listen)).toList();
-        if (kinds.isEmpty())
+        if (kinds.contains(GatewayKind.KAFKA))
+        {
+            enableNamedLogs(member, gateways);
+        }
+        // The Kafka gateway needs no higher limits, so members with and without it can have the same ones.
+        if (kinds.stream().allMatch(GatewayKind.KAFKA::equals))
         {
             return new ServerOptions(NodeSetup.load(member), null, gateways, kinds, null);
         }
@@ -65,6 +71,16 @@ public record ServerOptions(
                 "requests to the gateways are limited to " + setup.config().limits().maxCommandLength() + " bytes " +
                     "instead of " + GATEWAY_COMMAND_LENGTH + ", because " + tooLong.getMessage() + ". Set " +
                     COMMAND_LENGTH + " to accept the lower limit");
+        }
+    }
+
+    private static void enableNamedLogs(final Properties member, final OptionValues gateways)
+    {
+        member.putIfAbsent(NAMED_LOGS, "true");
+        if ("false".equalsIgnoreCase(member.getProperty(NAMED_LOGS).strip()))
+        {
+            throw new ConfigException(GatewayKind.KAFKA.setting(gateways) + " needs named logs: remove " + NAMED_LOGS +
+                "=false");
         }
     }
 

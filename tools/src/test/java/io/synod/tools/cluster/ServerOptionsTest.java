@@ -82,6 +82,17 @@ final class ServerOptionsTest
     }
 
     @Test
+    void theKafkaGatewayKeepsTheLimits() throws IOException
+    {
+        final ServerOptions options = read("--kafka=127.0.0.1:0 kafka.advertise=a:1 --kafka-advertise=[::1]:9092");
+        assertEquals(List.of(GatewayKind.KAFKA), options.kinds());
+        assertEquals(1 << 20, options.member().config().limits().maxCommandLength());
+        assertEquals("[::1]:9092", options.gateways().textOf(GatewayOptions.KAFKA_ADVERTISE));
+        assertEquals(1600 << 10,
+            read("kafka.listen=127.0.0.1:0 " + ETCD).member().config().limits().maxCommandLength());
+    }
+
+    @Test
     void flagsOverrideTheFile() throws IOException
     {
         final ServerOptions options = read(
@@ -106,6 +117,10 @@ final class ServerOptionsTest
         "--client-urls=0=http://a       | --client-urls is for a gateway that is not enabled: add --etcd",
         "--cert-file=a --key-file=b     | --cert-file is for a gateway that is not enabled",
         "--etcd=2379                    | --etcd=2379 must be an address and a port, as in 127.0.0.1:2379",
+        "--kafka=127.0.0.1:0 namedLogs=false | --kafka=127.0.0.1:0 needs named logs",
+        "--kafka-advertise=a:1          | --kafka-advertise is for a gateway that is not enabled: add --kafka",
+        "kafka.advertise=PLAINTEXT://a:1 | kafka.advertise=PLAINTEXT://a:1 must be a host and a port",
+        "kafka.anonymousGrants=all      | kafka.anonymousGrants: the grant 'all' must be",
         "etcd.listen=                   | etcd.listen= must be an address and a port",
         "priority=9 " + ETCD + "        | priority=9 must be in [0, 8]",
         "gateway.keyFile=b " + ETCD + " | TLS needs both --cert-file and --key-file",

@@ -40,7 +40,7 @@ public final class Installation
         {
             copy(checkout.resolve("config"), "jvm\\.flags", home.resolve("lib"));
         }
-        for (final String gateway : List.of("etcd", "zookeeper"))
+        for (final String gateway : isRelease ? List.of("etcd", "zookeeper") : List.of("etcd", "zookeeper", "kafka"))
         {
             final Path target = checkout.resolve("gateways/" + gateway + "/target");
             copy(target, "synod-" + gateway + "\\.jar", home.resolve("lib"));
