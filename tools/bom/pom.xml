@@ -102,6 +102,11 @@
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-gateway-kafka</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-gateway-zookeeper</artifactId>
                 <version>${project.version}</version>
             </dependency>
