@@ -21,7 +21,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.apache.kafka.common.utils.AppInfoParser;
 
 import io.synod.kafka.EmbeddedKafka;
 import io.synod.kafka.KafkaGateway;
@@ -49,8 +48,8 @@ public final class OlderClient
         System.setErr(new PrintStream(log, true));
         try
         {
-            check(args[0].equals(AppInfoParser.getVersion()), "the client has version " + AppInfoParser.getVersion());
-            checkContents(EmbeddedKafka.class.getProtectionDomain().getCodeSource().getLocation().toURI().getPath());
+            check(jarOf(Admin.class).endsWith("-" + args[0] + ".jar"), "the client is from " + jarOf(Admin.class));
+            checkContents(jarOf(EmbeddedKafka.class));
             try (EmbeddedKafka kafka = EmbeddedKafka.start())
             {
                 use(Map.of("bootstrap.servers", kafka.bootstrapServers()), COMPRESSIONS);
@@ -65,6 +64,11 @@ public final class OlderClient
             ex.printStackTrace(err);
             System.exit(1);
         }
+    }
+
+    private static String jarOf(final Class<?> type) throws Exception
+    {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
     }
 
     private static void checkContents(final String path) throws Exception
@@ -85,7 +89,8 @@ public final class OlderClient
             SaslLogin.of(keys.forClient(Party.client("app", Grants.parse("append,read,administer=*"))));
         try (SynodNode node = SynodNode.builder(0, FreePorts.members(1), directory.resolve("data")).namedLogs()
             .keys(directory.resolve("keys")).start();
-            KafkaGateway gateway = KafkaGateway.start(node, KafkaGatewayConfig.at(new InetSocketAddress("127.0.0.1", 0))))
+            KafkaGateway gateway =
+                KafkaGateway.start(node, KafkaGatewayConfig.at(new InetSocketAddress("127.0.0.1", 0))))
         {
             gateway.ready().get(1, TimeUnit.MINUTES);
             use(Map.of("bootstrap.servers", gateway.bootstrapServers(), "security.protocol", "SASL_PLAINTEXT",

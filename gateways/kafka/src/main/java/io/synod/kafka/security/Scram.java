@@ -1,32 +1,37 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.security;
 
-import java.security.NoSuchAlgorithmException;
-import java.util.Map;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.function.Function;
 
-import javax.security.auth.callback.Callback;
-import javax.security.auth.callback.NameCallback;
-import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.sasl.SaslException;
 
 import org.apache.kafka.common.security.scram.ScramCredential;
-import org.apache.kafka.common.security.scram.ScramCredentialCallback;
 import org.apache.kafka.common.security.scram.internals.ScramFormatter;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
-import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
-import org.apache.kafka.common.security.token.delegation.internals.DelegationTokenCredentialCallback;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFinalMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ClientFirstMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFinalMessage;
+import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirstMessage;
 
 import io.synod.transport.keys.SaslLogin;
 
-/** SCRAM (RFC 5802), as Kafka implements it. The password is known from the user name, so nothing is stored. */
+/**
+ * SCRAM (RFC 5802), with Kafka's parsers and arithmetic. Kafka's own server is not used, because it rejects older
+ * versions of librdkafka, such as Debian 12's. The password is known from the user name, so nothing is stored.
+ */
 final class Scram implements Mechanism
 {
     private final ScramMechanism kind;
     private final Function<String, Optional<SaslLogin>> logins;
-    private ScramSaslServer server;
+    private ScramFormatter formatter;
+    private ClientFirstMessage greeting;
+    private ServerFirstMessage challenge;
+    private ScramCredential salted;
     private SaslLogin claimed;
+    private boolean isProven;
 
     Scram(final ScramMechanism kind, final Function<String, Optional<SaslLogin>> logins)
     {
@@ -39,51 +44,47 @@ final class Scram implements Mechanism
     {
         try
         {
-            server = server == null ? new ScramSaslServer(kind, Map.of(), this::lookUp) : server;
+            return challenge == null ? challenge(token) : verify(new ClientFinalMessage(token));
         }
-        catch (final NoSuchAlgorithmException ex)
+        catch (final GeneralSecurityException ex)
         {
-            throw new SaslException("this JDK lacks the algorithms of " + kind.mechanismName(), ex);
-        }
-        return server.evaluateResponse(token);
-    }
-
-    private void lookUp(final Callback[] callbacks) throws SaslException, UnsupportedCallbackException
-    {
-        for (final Callback callback : callbacks)
-        {
-            if (callback instanceof NameCallback name)
-            {
-                claimed = logins.apply(name.getDefaultName()).orElseThrow(() -> new SaslException("unknown user"));
-            }
-            else if (callback instanceof ScramCredentialCallback credential &&
-                !(callback instanceof DelegationTokenCredentialCallback))
-            {
-                credential.scramCredential(saltedPassword());
-            }
-            else
-            {
-                throw new UnsupportedCallbackException(callback);
-            }
+            throw new SaslException("this JDK cannot compute " + kind.mechanismName(), ex);
         }
     }
 
-    /** The password has 256 random bits, so more than the fewest iterations that clients accept would add nothing. */
-    private ScramCredential saltedPassword() throws SaslException
+    private byte[] challenge(final byte[] token) throws SaslException, GeneralSecurityException
     {
-        try
+        greeting = new ClientFirstMessage(token);
+        if (!greeting.authorizationId().isEmpty() && !greeting.authorizationId().equals(greeting.saslName()))
         {
-            return new ScramFormatter(kind).generateCredential(claimed.password(), kind.minIterations());
+            throw new SaslException("the token names two users");
         }
-        catch (final NoSuchAlgorithmException ex)
+        claimed = logins.apply(greeting.saslName()).orElseThrow(() -> new SaslException("the user is unknown"));
+        formatter = new ScramFormatter(kind);
+        // The password has 256 random bits, so more than the fewest iterations that clients accept would add nothing.
+        salted = formatter.generateCredential(claimed.password(), kind.minIterations());
+        challenge = new ServerFirstMessage(
+            greeting.nonce(), formatter.secureRandomString(), salted.salt(), salted.iterations());
+        return challenge.toBytes();
+    }
+
+    private byte[] verify(final ClientFinalMessage answer) throws SaslException, GeneralSecurityException
+    {
+        final byte[] signature = formatter.clientSignature(salted.storedKey(), greeting, challenge, answer);
+        // Those clients put their own nonce in front once more. The proof covers the challenge in any case.
+        isProven = answer.nonce().endsWith(challenge.nonce()) && answer.proof().length == signature.length &&
+            MessageDigest.isEqual(formatter.storedKey(signature, answer.proof()), salted.storedKey());
+        if (!isProven)
         {
-            throw new SaslException(ex.getMessage(), ex);
+            throw new SaslException("the proof is wrong");
         }
+        return new ServerFinalMessage(null, formatter.serverSignature(salted.serverKey(), greeting, challenge, answer))
+            .toBytes();
     }
 
     @Override
     public Optional<SaslLogin> authenticated()
     {
-        return Optional.ofNullable(claimed).filter(login -> server.isComplete());
+        return isProven ? Optional.of(claimed) : Optional.empty();
     }
 }
