@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.engine.ShareLimit;
+import io.synod.support.FieldWriter;
 
 /**
  * Rejects batches while an appender's outbox is too large, and batches for a target that the client may not write to.
@@ -57,7 +57,7 @@ final class AppenderLimit extends ShareLimit
             "target " + denied + ": issue credentials with 'synod keys client NAME --grant append,read=" + denied +
             " ...', or with a prefix of that name";
         refusals.accept(why);
-        return new UnsafeBuffer(new FieldWriter().putByte(AppenderMachine.FORBIDDEN).putText(why).toBytes());
+        return new UnsafeBuffer(new FieldWriter().writeByte(AppenderMachine.FORBIDDEN).writeText(why).toBytes());
     }
 
     private static List<String> targetsOf(final FieldReader command)

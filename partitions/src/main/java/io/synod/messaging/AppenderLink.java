@@ -13,7 +13,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * Sends a client's requests to an appender's log. It continues after a restore, which keeps the log's id. It fails if
@@ -79,16 +79,17 @@ final class AppenderLink
 
     CompletableFuture<Long> offset(final String name)
     {
-        return send(to -> ask(to, AppenderMachine.OFFSET, name)).thenApply(FieldReader::getLong);
+        return send(to -> ask(to, AppenderMachine.OFFSET, name)).thenApply(FieldReader::readLong);
     }
 
     static CompletableFuture<FieldReader> ask(final OrderedLog appender, final int kind, final String subject)
     {
-        return appender.queryAsync(new FieldWriter().putByte(kind).putText(subject).toBytes(), Consistency.LINEARIZABLE)
+        return appender.queryAsync(
+            new FieldWriter().writeByte(kind).writeText(subject).toBytes(), Consistency.LINEARIZABLE)
             .thenApply(bytes ->
             {
                 final FieldReader reply = new FieldReader(bytes);
-                FieldReader.require(reply.getByte() == AppenderMachine.DONE, "the log is not an atomic appender");
+                FieldReader.require(reply.readByte() == AppenderMachine.DONE, "the log is not an atomic appender");
                 return reply;
             });
     }

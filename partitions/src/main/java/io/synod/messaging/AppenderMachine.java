@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import io.synod.LogPosition;
 import io.synod.StateLimit;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * The state machine of an {@link AtomicAppender}'s log. One command checks and moves offsets, and fills the outbox. It
@@ -66,7 +66,7 @@ final class AppenderMachine implements MessagingMachine
     {
         if (command.length() == 1 && command.buffer().getByte(command.offset()) == HELD_BACK)
         {
-            send(new FieldWriter().putByte(BUSY).putText(""), reply);
+            send(new FieldWriter().writeByte(BUSY).writeText(""), reply);
             return;
         }
         if (command.length() > 0 && command.length() <= Reply.MAX_LENGTH &&
@@ -82,7 +82,7 @@ final class AppenderMachine implements MessagingMachine
         }
         catch (final IllegalArgumentException ex)
         {
-            send(new FieldWriter().putByte(INVALID).putText(ex.getMessage()), reply);
+            send(new FieldWriter().writeByte(INVALID).writeText(ex.getMessage()), reply);
             return;
         }
         send(apply(batch), reply);
@@ -106,18 +106,18 @@ final class AppenderMachine implements MessagingMachine
         batch.appends.forEach(append -> targets.add(append.log()));
         if (!batch.moves.entrySet().stream().allMatch(move -> offsetOf(move.getKey()) == move.getValue().expected()))
         {
-            return new FieldWriter().putByte(CONFLICT);
+            return new FieldWriter().writeByte(CONFLICT);
         }
         if (wouldOverflow(offsets, batch.moves.keySet()) || wouldOverflow(sent, targets))
         {
-            return new FieldWriter().putByte(INVALID)
-                .putText("an appender can have " + MAX_NAMES + " offsets and as many targets: use another appender");
+            return new FieldWriter().writeByte(INVALID)
+                .writeText("an appender can have " + MAX_NAMES + " offsets and as many targets: use another appender");
         }
         // During a consistent cut, an offset must not pass the point at which its own log was cut.
         final String full = targets.stream().filter(target -> !outbox.hasRoom(target)).findFirst().orElse("");
         if (outbox.isPaused() || !full.isEmpty())
         {
-            return new FieldWriter().putByte(BUSY).putText(full);
+            return new FieldWriter().writeByte(BUSY).writeText(full);
         }
         batch.moves.forEach((name, move) -> offsets.put(name, move.next()));
         for (final AtomicBatch.Append append : batch.appends)
@@ -125,8 +125,8 @@ final class AppenderMachine implements MessagingMachine
             outbox.send(append.log(), append.command());
             sent.put(append.log(), outbox.lastNumber(append.log()));
         }
-        return new FieldWriter().putByte(DONE).putInt(logId)
-            .putAll(targets, (target, to) -> to.putText(target).putLong(sent.get(target)));
+        return new FieldWriter().writeByte(DONE).writeInt(logId)
+            .writeAll(targets, (target, to) -> to.writeText(target).writeLong(sent.get(target)));
     }
 
     private static boolean wouldOverflow(final Map<String, Long> known, final Set<String> names)
@@ -159,15 +159,15 @@ final class AppenderMachine implements MessagingMachine
     public void onQuery(final Query query, final Reply reply)
     {
         final FieldReader in = new FieldReader(query.buffer(), query.offset(), query.length());
-        final int kind = in.getByte();
-        final String name = in.getText();
+        final int kind = in.readByte();
+        final String name = in.readText();
         if (kind == OFFSET)
         {
-            send(new FieldWriter().putByte(DONE).putLong(offsetOf(name)), reply);
+            send(new FieldWriter().writeByte(DONE).writeLong(offsetOf(name)), reply);
         }
         else if (!outbox.isPaused() && outbox.hasRoom(name) && !limit.isFull() || !query.waitForChange())
         {
-            send(new FieldWriter().putByte(DONE), reply);
+            send(new FieldWriter().writeByte(DONE), reply);
         }
     }
 
@@ -185,20 +185,20 @@ final class AppenderMachine implements MessagingMachine
     @Override
     public Snapshot snapshot()
     {
-        return new FieldWriter().putByte(FORMAT).putAll(offsets.entrySet(), AppenderMachine::write)
-            .putAll(sent.entrySet(), AppenderMachine::write)::writeTo;
+        return new FieldWriter().writeByte(FORMAT).writeAll(offsets.entrySet(), AppenderMachine::write)
+            .writeAll(sent.entrySet(), AppenderMachine::write)::writeTo;
     }
 
     private static void write(final Map.Entry<String, Long> entry, final FieldWriter out)
     {
-        out.putText(entry.getKey()).putLong(entry.getValue());
+        out.writeText(entry.getKey()).writeLong(entry.getValue());
     }
 
     @Override
     public void restore(final InputStream stream) throws IOException
     {
         final FieldReader in = FieldReader.readFrom(stream);
-        if (in.getByte() != FORMAT)
+        if (in.readByte() != FORMAT)
         {
             throw new IOException("the snapshot of an atomic appender is from a newer release");
         }
@@ -210,7 +210,7 @@ final class AppenderMachine implements MessagingMachine
     private static void read(final FieldReader in, final Map<String, Long> numbers)
     {
         numbers.clear();
-        in.getAll(from -> Map.entry(from.getText(), from.getLong()))
+        in.readAll(from -> Map.entry(from.readText(), from.readLong()))
             .forEach(entry -> numbers.put(entry.getKey(), entry.getValue()));
     }
 }

@@ -64,7 +64,7 @@ final class Arrivals
     @SuppressWarnings("FutureReturnValueIgnored")
     private void ask(final long number)
     {
-        final byte[] query = Envelope.begin(Envelope.ARRIVED).putInt(senderId).putLong(number).toBytes();
+        final byte[] query = Envelope.begin(Envelope.ARRIVED).writeInt(senderId).writeLong(number).toBytes();
         // The client may hold a handle of the target from before a restore, which fails at its first use.
         send(query).exceptionallyCompose(thrown -> SynodException.failureOf(thrown)
             .filter(failure -> failure.reason() == Reason.CLUSTER_REPLACED).isPresent() ?

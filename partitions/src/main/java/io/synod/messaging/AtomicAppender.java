@@ -160,15 +160,15 @@ public final class AtomicAppender
             log.submitAsync(command).thenApply(reply -> Map.entry(log, new FieldReader(reply)))).thenCompose(sent ->
             {
                 final FieldReader reply = sent.getValue();
-                return switch (reply.getByte())
+                return switch (reply.readByte())
                 {
                     case AppenderMachine.DONE -> awaitAll(sent.getKey(), reply, ids);
                     case AppenderMachine.CONFLICT -> CompletableFuture.completedFuture(false);
                     case AppenderMachine.BUSY ->
-                        awaitRoom(reply.getText()).thenCompose(room -> submit(command, targets));
+                        awaitRoom(reply.readText()).thenCompose(room -> submit(command, targets));
                     case AppenderMachine.FORBIDDEN ->
-                        CompletableFuture.failedFuture(new SynodException(Reason.NOT_PERMITTED, reply.getText()));
-                    default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.getText()));
+                        CompletableFuture.failedFuture(new SynodException(Reason.NOT_PERMITTED, reply.readText()));
+                    default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.readText()));
                 };
             }));
     }
@@ -181,10 +181,10 @@ public final class AtomicAppender
     private CompletableFuture<Boolean> awaitAll(
         final OrderedLog sender, final FieldReader reply, final Map<String, Integer> ids)
     {
-        final int senderId = reply.getInt();
-        return CompletableFuture.allOf(reply.getAll(in -> arrivals.compute(in.getText(), (target, known) ->
+        final int senderId = reply.readInt();
+        return CompletableFuture.allOf(reply.readAll(in -> arrivals.compute(in.readText(), (target, known) ->
             known != null && known.serves(ids.get(target), sender) ? known :
-            new Arrivals(logs, target, ids.get(target), sender, senderId)).await(in.getLong()))
+            new Arrivals(logs, target, ids.get(target), sender, senderId)).await(in.readLong()))
             .toArray(CompletableFuture<?>[]::new)).handle((arrived, failure) ->
             {
                 if (failure != null)

@@ -9,7 +9,7 @@ import java.util.Objects;
 
 import io.synod.LogPosition;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /** The commands and offset changes of one {@link AtomicAppender#append}. It is not thread-safe. */
 public final class AtomicBatch
@@ -172,20 +172,20 @@ public final class AtomicBatch
     byte[] toBytes()
     {
         return new FieldWriter()
-            .putByte(AppenderMachine.APPEND)
-            .putAll(moves.entrySet(), (move, to) ->
-                to.putText(move.getKey()).putLong(move.getValue().expected()).putLong(move.getValue().next()))
-            .putAll(appends, (append, to) -> to.putText(append.log()).putBytes(append.command()))
+            .writeByte(AppenderMachine.APPEND)
+            .writeAll(moves.entrySet(), (move, to) ->
+                to.writeText(move.getKey()).writeLong(move.getValue().expected()).writeLong(move.getValue().next()))
+            .writeAll(appends, (append, to) -> to.writeText(append.log()).writeBytes(append.command()))
             .toBytes();
     }
 
     /** Throws {@link IllegalArgumentException} for anything that {@link #toBytes} cannot have written. */
     static AtomicBatch read(final FieldReader in)
     {
-        FieldReader.require(in.getByte() == AppenderMachine.APPEND, "the command is not an atomic batch");
+        FieldReader.require(in.readByte() == AppenderMachine.APPEND, "the command is not an atomic batch");
         final AtomicBatch batch = new AtomicBatch();
-        in.getAll(from -> batch.moveOffset(from.getText(), from.getLong(), from.getLong()));
-        in.getAll(from -> batch.add(from.getText(), from.getBytes()));
+        in.readAll(from -> batch.moveOffset(from.readText(), from.readLong(), from.readLong()));
+        in.readAll(from -> batch.add(from.readText(), from.readBytes()));
         in.end();
         return batch;
     }

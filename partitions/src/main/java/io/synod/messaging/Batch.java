@@ -10,6 +10,6 @@ record Batch(int senderId, String sender, long acknowledged, long firstNumber, L
 {
     static Batch read(final FieldReader in)
     {
-        return new Batch(in.getInt(), in.getText(), in.getLong(), in.getLong(), in.getAll(FieldReader::getBytes));
+        return new Batch(in.readInt(), in.readText(), in.readLong(), in.readLong(), in.readAll(FieldReader::readBytes));
     }
 }

@@ -63,7 +63,7 @@ public final class ConsistentCut
     private static CompletableFuture<Void> tell(
         final List<OrderedLog> logs, final int kind, final long token, final String ifRefused)
     {
-        final byte[] command = Envelope.begin(kind).putLong(token).toBytes();
+        final byte[] command = Envelope.begin(kind).writeLong(token).toBytes();
         return CompletableFuture.allOf(logs.stream().map(log -> CompletableFuture.completedFuture(command)
             .thenCompose(log::submitAsync).thenAccept(reply ->
             {

@@ -157,8 +157,8 @@ final class Courier
         {
             return;
         }
-        final byte[] command = Envelope.begin(Envelope.ACKNOWLEDGE).putInt(context.logId())
-            .putAll(due, CourierLink::writeDelivered).toBytes();
+        final byte[] command = Envelope.begin(Envelope.ACKNOWLEDGE).writeInt(context.logId())
+            .writeAll(due, CourierLink::writeDelivered).toBytes();
         isAcknowledging = true;
         executor.whenComplete(CompletableFuture.completedFuture(context.logName())
             .thenCompose(context.logs()::logAsync)

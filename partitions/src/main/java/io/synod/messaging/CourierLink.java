@@ -15,7 +15,7 @@ import io.synod.MachineContext;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * Sends one queue to its target, in batches. It first asks the target what it has received. That also keeps commands
@@ -170,7 +170,7 @@ final class CourierLink
     private void connect()
     {
         final byte[] query =
-            Envelope.begin(Envelope.RECEIVED).putInt(context.logId()).putText(context.logName()).toBytes();
+            Envelope.begin(Envelope.RECEIVED).writeInt(context.logId()).writeText(context.logName()).toBytes();
         // Opening a log may start the client, which must not hold up a state machine.
         request(() -> CompletableFuture.completedFuture(queue.target)
             .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(this::checked)
@@ -187,8 +187,8 @@ final class CourierLink
 
     private void sendBatch(final long releasedThrough)
     {
-        final FieldWriter out = Envelope.begin(Envelope.DELIVER).putInt(context.logId()).putText(context.logName())
-            .putLong(delivered()).putLong(sent.number + 1);
+        final FieldWriter out = Envelope.begin(Envelope.DELIVER).writeInt(context.logId()).writeText(context.logName())
+            .writeLong(delivered()).writeLong(sent.number + 1);
         final List<byte[]> messages = new ArrayList<>();
         int length = 0;
         while (sent.number < releasedThrough && (length == 0 || length + sent.next.message.length <= batchLength))
@@ -197,7 +197,7 @@ final class CourierLink
             messages.add(sent.message);
             length += Integer.BYTES + sent.message.length;
         }
-        final byte[] command = out.putAll(messages, (message, to) -> to.putBytes(message)).toBytes();
+        final byte[] command = out.writeAll(messages, (message, to) -> to.writeBytes(message)).toBytes();
         final long last = sent.number;
         sentBytes += length;
         request(() -> target.submitAsync(command).thenApply(Envelope::resultOf), received ->
@@ -283,7 +283,7 @@ final class CourierLink
     void writeDelivered(final FieldWriter out)
     {
         sentBytes = 0;
-        out.putText(queue.target).putLong(delivered);
+        out.writeText(queue.target).writeLong(delivered);
     }
 
     /** Returns null unless messages have waited for some seconds. */

@@ -21,9 +21,9 @@ record Delivery(int senderId, String sender, long acknowledged, long number, byt
         try
         {
             final FieldReader in = Envelope.open(buffer, offset, length);
-            FieldReader.require(in.getByte() == Envelope.DELIVER, "not a delivery");
+            FieldReader.require(in.readByte() == Envelope.DELIVER, "not a delivery");
             return new Delivery(
-                in.getInt(), in.getText(), in.getLong(), in.getLong(), only(in.getAll(FieldReader::getBytes)));
+                in.readInt(), in.readText(), in.readLong(), in.readLong(), only(in.readAll(FieldReader::readBytes)));
         }
         catch (final MalformedException ex)
         {

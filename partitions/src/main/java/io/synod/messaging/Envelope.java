@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * The commands and queries of messaging. Each starts with {@link #MAGIC} and its kind.
@@ -53,7 +53,7 @@ final class Envelope
 
     static FieldWriter begin(final int kind)
     {
-        return new FieldWriter().putLong(MAGIC).putByte(kind);
+        return new FieldWriter().writeLong(MAGIC).writeByte(kind);
     }
 
     /** Returns a reader that is positioned at the kind. */
@@ -70,10 +70,10 @@ final class Envelope
             throw new SynodException(Reason.NO_STATE_MACHINE, "its state machine is not hosted by Messaging");
         }
         final FieldReader in = open(buffer, 0, reply.length);
-        if (in.getByte() != RESULT)
+        if (in.readByte() != RESULT)
         {
-            throw new SynodException(Reason.REJECTED, in.getText());
+            throw new SynodException(Reason.REJECTED, in.readText());
         }
-        return in.getLong();
+        return in.readLong();
     }
 }

@@ -134,8 +134,8 @@ public final class MessageLink
         long last = received;
         for (final byte[] message : messages)
         {
-            target.append(Envelope.begin(Envelope.DELIVER).putInt(sender.id()).putText(sender.name()).putLong(last)
-                .putLong(++last).putInt(1).putBytes(message).toBytes());
+            target.append(Envelope.begin(Envelope.DELIVER).writeInt(sender.id()).writeText(sender.name())
+                .writeLong(last).writeLong(++last).writeInt(1).writeBytes(message).toBytes());
         }
         if (last > received)
         {
@@ -185,6 +185,7 @@ public final class MessageLink
     private void renumber(final long discardedThrough, final long last)
     {
         sender.append(
-            Envelope.begin(Envelope.RENUMBER).putText(targetName).putLong(discardedThrough).putLong(last).toBytes());
+            Envelope.begin(Envelope.RENUMBER).writeText(targetName).writeLong(discardedThrough).writeLong(last)
+            .toBytes());
     }
 }

@@ -91,7 +91,7 @@ public final class MessageLinks
     /** Appends a command that passes a message without a number to a copy's state machine. */
     public static void inject(final LogCopy target, final String sender, final byte[] message)
     {
-        target.append(Envelope.begin(Envelope.INJECT).putText(sender).putBytes(message).toBytes());
+        target.append(Envelope.begin(Envelope.INJECT).writeText(sender).writeBytes(message).toBytes());
     }
 
     private void addLinksOf(final LogCopy sender, final MachineKind kind, final Consumer<Finding> report)
@@ -213,7 +213,7 @@ public final class MessageLinks
                 if (host.outbox().isPaused())
                 {
                     // A backup was taking its cut, during which an appender rejects batches.
-                    copy.append(Envelope.begin(Envelope.RELEASE).putLong(host.outbox().holder()).toBytes());
+                    copy.append(Envelope.begin(Envelope.RELEASE).writeLong(host.outbox().holder()).toBytes());
                 }
                 appender.positions().forEach((name, position) -> repairPosition(copy, name, position, report));
             }

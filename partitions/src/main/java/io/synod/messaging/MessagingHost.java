@@ -15,9 +15,9 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.messaging.codec.MalformedException;
 import io.synod.messaging.codec.PrefixedSnapshot;
+import io.synod.support.FieldWriter;
 
 /** Wraps a {@link MessagingMachine}: keeps its outbox, and passes each incoming message to it once and in order. */
 final class MessagingHost implements ReplicatedStateMachine
@@ -93,15 +93,15 @@ final class MessagingHost implements ReplicatedStateMachine
         }
         catch (final MalformedException ex)
         {
-            return Envelope.begin(Envelope.REFUSED).putText(ex.getMessage());
+            return Envelope.begin(Envelope.REFUSED).writeText(ex.getMessage());
         }
-        return Envelope.begin(Envelope.RESULT).putLong(step.getAsLong());
+        return Envelope.begin(Envelope.RESULT).writeLong(step.getAsLong());
     }
 
     /** Decodes the whole command first, so that a malformed one changes nothing. */
     private LongSupplier decode(final FieldReader in, final long timeNs)
     {
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         if (kind == Envelope.DELIVER)
         {
             final Batch batch = Batch.read(in);
@@ -109,13 +109,14 @@ final class MessagingHost implements ReplicatedStateMachine
         }
         if (kind == Envelope.ACKNOWLEDGE)
         {
-            final int senderId = in.getInt();
-            final List<Map.Entry<String, Long>> numbers = in.getAll(from -> Map.entry(from.getText(), from.getLong()));
+            final int senderId = in.readInt();
+            final List<Map.Entry<String, Long>> numbers =
+                in.readAll(from -> Map.entry(from.readText(), from.readLong()));
             return () -> acknowledge(senderId, numbers);
         }
         if (kind == Envelope.HOLD || kind == Envelope.RELEASE)
         {
-            final long token = in.getLong();
+            final long token = in.readLong();
             return () -> (kind == Envelope.HOLD ? outbox.hold(token, timeNs) : outbox.release(token)) ? 1 : 0;
         }
         if (kind == Envelope.RENUMBER || kind == Envelope.INJECT)
@@ -127,16 +128,16 @@ final class MessagingHost implements ReplicatedStateMachine
 
     private LongSupplier decodeRepair(final int kind, final FieldReader in, final long timeNs)
     {
-        final String other = in.getText();
+        final String other = in.readText();
         FieldReader.require(OutboxState.isName(other), "the name of a log is invalid");
         if (kind == Envelope.RENUMBER)
         {
-            final long discardedThrough = in.getLong();
-            final long last = in.getLong();
+            final long discardedThrough = in.readLong();
+            final long last = in.readLong();
             FieldReader.require(last >= 0, "the number of a message is negative");
             return () -> outbox.renumber(other, discardedThrough, last);
         }
-        final byte[] message = in.getBytes();
+        final byte[] message = in.readBytes();
         return () ->
         {
             machine.onMessage(other, message, timeNs);
@@ -194,7 +195,7 @@ final class MessagingHost implements ReplicatedStateMachine
             return machine.isShort(command);
         }
         final FieldReader in = Envelope.open(command.buffer(), command.offset(), command.length());
-        if (command.length() > MAX_SHORT_LENGTH || in.getByte() != Envelope.DELIVER)
+        if (command.length() > MAX_SHORT_LENGTH || in.readByte() != Envelope.DELIVER)
         {
             return false;
         }
@@ -235,16 +236,16 @@ final class MessagingHost implements ReplicatedStateMachine
     {
         try
         {
-            final int kind = in.getByte();
+            final int kind = in.readByte();
             if (kind != Envelope.RECEIVED)
             {
                 throw unknown(kind);
             }
-            return Envelope.begin(Envelope.RESULT).putLong(received.getOrDefault(in.getInt(), 0L));
+            return Envelope.begin(Envelope.RESULT).writeLong(received.getOrDefault(in.readInt(), 0L));
         }
         catch (final MalformedException ex)
         {
-            return Envelope.begin(Envelope.REFUSED).putText(ex.getMessage());
+            return Envelope.begin(Envelope.REFUSED).writeText(ex.getMessage());
         }
     }
 
@@ -269,8 +270,8 @@ final class MessagingHost implements ReplicatedStateMachine
     @Override
     public Snapshot snapshot()
     {
-        final FieldWriter own = new FieldWriter().putByte(FORMAT)
-            .putAll(received.entrySet(), (entry, to) -> to.putInt(entry.getKey()).putLong(entry.getValue()));
+        final FieldWriter own = new FieldWriter().writeByte(FORMAT)
+            .writeAll(received.entrySet(), (entry, to) -> to.writeInt(entry.getKey()).writeLong(entry.getValue()));
         outbox.write(own);
         final Snapshot inner = machine.snapshot();
         return inner == null ? null : new PrefixedSnapshot(own, inner);
@@ -280,12 +281,12 @@ final class MessagingHost implements ReplicatedStateMachine
     public void restore(final InputStream in) throws IOException
     {
         final FieldReader own = FieldReader.readFrom(in);
-        if (own.getByte() != FORMAT)
+        if (own.readByte() != FORMAT)
         {
             throw new IOException("the snapshot's outbox is from a newer release, or the log had no messaging");
         }
         received.clear();
-        own.getAll(from -> Map.entry(from.getInt(), from.getLong()))
+        own.readAll(from -> Map.entry(from.readInt(), from.readLong()))
             .forEach(entry -> received.put(entry.getKey(), entry.getValue()));
         outbox.read(own);
         machine.restore(in);

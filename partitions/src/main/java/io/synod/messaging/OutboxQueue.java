@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * The unacknowledged messages to one target, numbered from 1. The state machine's thread changes it, and the courier
@@ -97,15 +97,15 @@ final class OutboxQueue
         {
             messages.add(item.message);
         }
-        out.putText(target).putLong(head.number).putLong(releasedThrough)
-            .putAll(messages, (message, to) -> to.putBytes(message));
+        out.writeText(target).writeLong(head.number).writeLong(releasedThrough)
+            .writeAll(messages, (message, to) -> to.writeBytes(message));
     }
 
     static OutboxQueue read(final FieldReader in)
     {
-        final OutboxQueue queue = new OutboxQueue(in.getText(), in.getLong());
-        queue.releasedThrough = in.getLong();
-        in.getAll(FieldReader::getBytes).forEach(queue::add);
+        final OutboxQueue queue = new OutboxQueue(in.readText(), in.readLong());
+        queue.releasedThrough = in.readLong();
+        in.readAll(FieldReader::readBytes).forEach(queue::add);
         return queue;
     }
 }

@@ -9,7 +9,7 @@ import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.support.Names;
 
 /** The replicated state of a sender: a queue for each target, and whether a {@link ConsistentCut} has paused it. */
@@ -212,16 +212,16 @@ final class OutboxState implements MessageOutbox
 
     void write(final FieldWriter out)
     {
-        out.putLong(holder).putLong(heldUntilNs).putLong(digest).putAll(queues, OutboxQueue::write);
+        out.writeLong(holder).writeLong(heldUntilNs).writeLong(digest).writeAll(queues, OutboxQueue::write);
     }
 
     void read(final FieldReader in)
     {
-        holder = in.getLong();
-        heldUntilNs = in.getLong();
-        digest = in.getLong();
+        holder = in.readLong();
+        heldUntilNs = in.readLong();
+        digest = in.readLong();
         byTarget.clear();
-        in.getAll(OutboxQueue::read).forEach(queue -> byTarget.put(queue.target, queue));
+        in.readAll(OutboxQueue::read).forEach(queue -> byTarget.put(queue.target, queue));
         queues = List.copyOf(byTarget.values());
         bytes = queues.stream().mapToLong(OutboxQueue::bytes).sum();
     }

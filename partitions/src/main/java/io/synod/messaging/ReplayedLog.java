@@ -130,24 +130,24 @@ final class ReplayedLog implements ReplicatedStateMachine
 
     private Runnable prepare(final FieldReader in, final long sequence)
     {
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         if (kind == Envelope.DELIVER)
         {
             final Batch batch = Batch.read(in);
             final long before = Math.max(received().getOrDefault(batch.senderId(), 0L), batch.acknowledged());
             return () -> onDelivered(batch, before, sequence);
         }
-        if (host != null && kind == Envelope.ACKNOWLEDGE && in.getInt() == copy.id())
+        if (host != null && kind == Envelope.ACKNOWLEDGE && in.readInt() == copy.id())
         {
             final Map<String, Long> numbers = new HashMap<>();
-            in.getAll(from -> numbers.put(from.getText(), from.getLong()));
+            in.readAll(from -> numbers.put(from.readText(), from.readLong()));
             final Map<OutboxQueue, OutboxQueue.Item> heads = new HashMap<>();
             host.outbox().queues().forEach(queue -> heads.put(queue, queue.head()));
             return () -> onAcknowledged(numbers, heads);
         }
         if (host != null && kind == Envelope.RENUMBER)
         {
-            final String target = in.getText();
+            final String target = in.readText();
             acknowledged.remove(target);
             listener.onRenumbered(target);
         }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * The state machine of a log that an {@link AtomicAppender} appends to. After a failover, a courier may append a
@@ -60,7 +60,7 @@ final class TargetMachine implements ReplicatedStateMachine
             drop(command.sequence());
         }
         received.put(delivery.senderId(), delivery.advance(last));
-        send(Envelope.begin(Envelope.RESULT).putLong(delivery.advance(last)), reply);
+        send(Envelope.begin(Envelope.RESULT).writeLong(delivery.advance(last)), reply);
     }
 
     Map<Integer, Long> received()
@@ -70,7 +70,7 @@ final class TargetMachine implements ReplicatedStateMachine
 
     private void refuse(final Reply reply)
     {
-        send(Envelope.begin(Envelope.REFUSED).putText("only the appender " + appender + " may write to it"), reply);
+        send(Envelope.begin(Envelope.REFUSED).writeText("only the appender " + appender + " may write to it"), reply);
     }
 
     private void drop(final long sequence)
@@ -91,26 +91,26 @@ final class TargetMachine implements ReplicatedStateMachine
         FieldReader.require(
             Envelope.isOne(query.buffer(), query.offset(), query.length()), "this log has no state to query");
         final FieldReader in = Envelope.open(query.buffer(), query.offset(), query.length());
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         final long result;
         if (kind == Envelope.COUNTS)
         {
-            result = counts(in.getLong()) ? 1 : 0;
+            result = counts(in.readLong()) ? 1 : 0;
         }
         else
         {
-            result = received.getOrDefault(in.getInt(), 0L);
-            if (kind == Envelope.RECEIVED && in.hasMore() && !in.getText().equals(appender))
+            result = received.getOrDefault(in.readInt(), 0L);
+            if (kind == Envelope.RECEIVED && in.hasMore() && !in.readText().equals(appender))
             {
                 refuse(reply);
                 return;
             }
-            if (kind == Envelope.ARRIVED && result < in.getLong() && query.waitForChange())
+            if (kind == Envelope.ARRIVED && result < in.readLong() && query.waitForChange())
             {
                 return;
             }
         }
-        send(Envelope.begin(Envelope.RESULT).putLong(result), reply);
+        send(Envelope.begin(Envelope.RESULT).writeLong(result), reply);
     }
 
     private static void send(final FieldWriter out, final Reply reply)
@@ -127,24 +127,24 @@ final class TargetMachine implements ReplicatedStateMachine
     @Override
     public Snapshot snapshot()
     {
-        return new FieldWriter().putByte(FORMAT)
-            .putAll(received.entrySet(), (entry, to) -> to.putInt(entry.getKey()).putLong(entry.getValue()))
-            .putAll(dropped.entrySet(), (run, to) -> to.putLong(run.getKey()).putLong(run.getValue()))::writeTo;
+        return new FieldWriter().writeByte(FORMAT)
+            .writeAll(received.entrySet(), (entry, to) -> to.writeInt(entry.getKey()).writeLong(entry.getValue()))
+            .writeAll(dropped.entrySet(), (run, to) -> to.writeLong(run.getKey()).writeLong(run.getValue()))::writeTo;
     }
 
     @Override
     public void restore(final InputStream stream) throws IOException
     {
         final FieldReader in = FieldReader.readFrom(stream);
-        if (in.getByte() != FORMAT)
+        if (in.readByte() != FORMAT)
         {
             throw new IOException("the snapshot of a target of atomic appends is from a newer release");
         }
         received.clear();
-        in.getAll(from -> Map.entry(from.getInt(), from.getLong()))
+        in.readAll(from -> Map.entry(from.readInt(), from.readLong()))
             .forEach(entry -> received.put(entry.getKey(), entry.getValue()));
         dropped.clear();
-        in.getAll(from -> Map.entry(from.getLong(), from.getLong()))
+        in.readAll(from -> Map.entry(from.readLong(), from.readLong()))
             .forEach(run -> dropped.put(run.getKey(), run.getValue()));
     }
 }

@@ -81,7 +81,7 @@ final class TargetReader implements CommandHandler
 
     static boolean ask(final OrderedLog log, final long sequence)
     {
-        final byte[] query = Envelope.begin(Envelope.COUNTS).putLong(sequence).toBytes();
+        final byte[] query = Envelope.begin(Envelope.COUNTS).writeLong(sequence).toBytes();
         final String action = "cannot find out whether command " + sequence + " is a duplicate: ";
         try
         {

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.KeyWrite;
@@ -179,7 +179,7 @@ final class Attempt extends Reads implements AsyncTransaction
         final PartitionLink link = isReverse ? client.linkOfLast(span) : client.linkOf(span.from());
         final FieldWriter query = Wire.begin(isReverse ? Wire.READ_BACK : Wire.READ);
         span.write(query);
-        query.putInt(mostKeys);
+        query.writeInt(mostKeys);
         return (isReverse ? link.queryUpgraded(query, this::isOver) : link.query(query, this::isOver))
             .thenCompose(response -> response.verdict() == Verdict.MOVED ?
                 client.onMoved(link, tries, this::isOver).thenApply(learned -> null) :

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -60,7 +60,7 @@ final class Commit
     {
         final FieldWriter out = Wire.begin(Wire.COMMIT, id);
         ticket.write(out);
-        out.putAll(coordinator.takeSeen(), Stamp::write).putAll(parts, TxnPart::write);
+        out.writeAll(coordinator.takeSeen(), Stamp::write).writeAll(parts, TxnPart::write);
         return coordinator.submit(out, isAbandoned, isOutdated)
             .exceptionally(thrown ->
             {

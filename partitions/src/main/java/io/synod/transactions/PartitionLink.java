@@ -17,8 +17,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.support.Causes;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.Verdict;
@@ -233,11 +233,11 @@ final class PartitionLink
     private Response decode(final byte[] reply)
     {
         final FieldReader in = new FieldReader(reply);
-        final Response response = new Response(Ruling.read(in), in.getLong(), in);
+        final Response response = new Response(Ruling.read(in), in.readLong(), in);
         if (response.verdict() == Verdict.MALFORMED || response.verdict() == Verdict.FORBIDDEN)
         {
             throw new SynodException(response.verdict() == Verdict.FORBIDDEN ? Reason.NOT_PERMITTED : Reason.REJECTED,
-                name + " refused a request: " + in.getText());
+                name + " refused a request: " + in.readText());
         }
         return response;
     }

@@ -30,7 +30,8 @@ abstract class Reads implements AsyncTransactionReads
         static Page read(final FieldReader body)
         {
             return new Page(ReadMark.read(body),
-                body.getAll(in -> KeyValue.of(in.getBytes(), in.getBytes(), in.getLong(), in.getLong(), in.getLong())));
+                body.readAll(in ->
+                KeyValue.of(in.readBytes(), in.readBytes(), in.readLong(), in.readLong(), in.readLong())));
         }
     }
 

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.failure.Reason;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyValue;
 import io.synod.support.Causes;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Verdict;
@@ -59,7 +59,7 @@ final class Snapshot extends Reads
             span.limit() == null ? parts.lastEntry() : parts.lowerEntry(span.limit())).getValue();
         final FieldWriter query = Wire.begin(Wire.READ_AT);
         span.within(part.span).write(query);
-        part.point.write(query.putInt(mostKeys).putBoolean(isReverse));
+        part.point.write(query.writeInt(mostKeys).writeBoolean(isReverse));
         return client.patiently(part.link.queryUpgraded(query, this::isOver), tries, this::isOver)
             .handle((response, thrown) ->
             {

@@ -113,7 +113,7 @@ final class SplitRun
     private CompletableFuture<?> offer(final PartitionLink owner)
     {
         wasOffered = true;
-        return owner.submit(Wire.begin(Wire.SPLIT).putBytes(key).putInt(target), result::isDone)
+        return owner.submit(Wire.begin(Wire.SPLIT).writeBytes(key).writeInt(target), result::isDone)
             .thenAccept(response -> wasOffered = response.verdict() == Verdict.OK);
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import io.synod.ReplicatedStateMachine;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.support.Causes;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Ruling;
@@ -159,7 +159,7 @@ final class TransactionRun<T> implements Run<T>
     {
         return then(StoreClient.all(parts.stream().map(part ->
         {
-            final FieldWriter query = Wire.begin(Wire.CHECK).putBoolean(parts.size() == 1);
+            final FieldWriter query = Wire.begin(Wire.CHECK).writeBoolean(parts.size() == 1);
             part.write(query);
             return client.link(part.partition()).query(query, isAbandoned).thenApply(PartitionLink.Response::ruling);
         }).toList()), rulings ->

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -106,7 +106,7 @@ final class Turn
         claimedNs = client.environment.clock().nanoTime();
         return link.submit(command, isAbandoned).thenApply(response ->
         {
-            client.onTicket(response.body().getLong());
+            client.onTicket(response.body().readLong());
             return response;
         });
     }

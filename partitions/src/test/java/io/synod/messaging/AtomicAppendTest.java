@@ -134,8 +134,8 @@ class AtomicAppendTest
             sequence -> true, (sequence, timeNs, session, buffer, offset, length) -> seen.add(sequence));
         for (final long sequence : new long[]{1, 2, 2})
         {
-            final byte[] envelope = Envelope.begin(Envelope.DELIVER).putInt(9).putText("appender").putLong(0)
-                .putLong(sequence).putInt(1).putBytes(new byte[1]).toBytes();
+            final byte[] envelope = Envelope.begin(Envelope.DELIVER).writeInt(9).writeText("appender").writeLong(0)
+                .writeLong(sequence).writeInt(1).writeBytes(new byte[1]).toBytes();
             reader.onCommand(sequence, 0, 0, new UnsafeBuffer(envelope), 0, envelope.length);
         }
         assertEquals(List.of(1L, 2L, 2L), seen);

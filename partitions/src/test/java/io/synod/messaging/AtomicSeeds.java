@@ -18,11 +18,11 @@ import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.messaging.codec.PrefixedSnapshot;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.simulation.Simulation;
+import io.synod.support.FieldWriter;
 
 /**
  * Clients compete to move an offset from n to n + 1 under faults, each time with three commands for each of two logs.
@@ -96,7 +96,7 @@ public final class AtomicSeeds
         final AtomicBatch batch = new AtomicBatch().moveOffset("n", step, step + 1);
         for (int i = 0; i < PER_STEP * TARGETS.size(); i++)
         {
-            batch.add(TARGETS.get(i % 2), new FieldWriter().putLong(step * PER_STEP + i / 2).toBytes());
+            batch.add(TARGETS.get(i % 2), new FieldWriter().writeLong(step * PER_STEP + i / 2).toBytes());
         }
         return batch;
     }
@@ -116,8 +116,8 @@ public final class AtomicSeeds
             host.logs().log(name).queryAsync(READ_ALL, Consistency.LINEARIZABLE).thenAccept(reply ->
             {
                 final FieldReader in = new FieldReader(reply);
-                final List<Long> values = in.getAll(FieldReader::getLong);
-                if (!in.getBoolean() || values.size() != steps * PER_STEP ||
+                final List<Long> values = in.readAll(FieldReader::readLong);
+                if (!in.readBoolean() || values.size() != steps * PER_STEP ||
                     IntStream.range(0, values.size()).anyMatch(i -> values.get(i) != i))
                 {
                     throw new AssertionError("after " + steps + " steps, readers of " + name + " disagree or see " +
@@ -172,8 +172,8 @@ public final class AtomicSeeds
             final List<Long> all = read(0, commands.size());
             final boolean doAllAgree = all.equals(
                 IntStream.range(0, commands.size()).boxed().flatMap(i -> read(i, i + 1).stream()).toList());
-            final FieldWriter out = new FieldWriter().putAll(all, (value, to) -> to.putLong(value));
-            out.putBoolean(doAllAgree);
+            final FieldWriter out = new FieldWriter().writeAll(all, (value, to) -> to.writeLong(value));
+            out.writeBoolean(doAllAgree);
             reply.reply(out.buffer(), 0, out.length());
         }
 
@@ -182,7 +182,7 @@ public final class AtomicSeeds
             final List<Long> values = new ArrayList<>();
             final TargetReader reader = new TargetReader(((TargetMachine)target)::counts,
                 (sequence, timeNs, session, buffer, offset, length) ->
-                    values.add(new FieldReader(buffer, offset, length).getLong()));
+                    values.add(new FieldReader(buffer, offset, length).readLong()));
             commands.subList(from, limit).forEach(command ->
                 reader.onCommand(command.getKey(), 0, 0, new UnsafeBuffer(command.getValue()), 0,
                     command.getValue().length));
@@ -192,8 +192,8 @@ public final class AtomicSeeds
         @Override
         public Snapshot snapshot()
         {
-            return new PrefixedSnapshot(new FieldWriter().putAll(
-                commands, (command, to) -> to.putLong(command.getKey()).putBytes(command.getValue())),
+            return new PrefixedSnapshot(new FieldWriter().writeAll(
+                commands, (command, to) -> to.writeLong(command.getKey()).writeBytes(command.getValue())),
                 target.snapshot());
         }
 
@@ -201,7 +201,7 @@ public final class AtomicSeeds
         public void restore(final InputStream in) throws IOException
         {
             commands = new ArrayList<>(
-                FieldReader.readFrom(in).getAll(from -> Map.entry(from.getLong(), from.getBytes())));
+                FieldReader.readFrom(in).readAll(from -> Map.entry(from.readLong(), from.readBytes())));
             target.restore(in);
         }
     }

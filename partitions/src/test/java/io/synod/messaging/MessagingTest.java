@@ -192,7 +192,7 @@ class MessagingTest
             @Override
             public void onMessage(final String sender, final byte[] message, final long timeNs)
             {
-                received.add(context.logId() + " from " + sender + ": " + new FieldReader(message).getLong());
+                received.add(context.logId() + " from " + sender + ": " + new FieldReader(message).readLong());
             }
         });
         final LogOptions options = Messaging.options("recorder").withReplicas(1);
@@ -216,7 +216,7 @@ class MessagingTest
         final Caller administrator = new Caller("ops", "", true, true, true);
         for (final int kind : new int[]{Envelope.DELIVER, Envelope.ACKNOWLEDGE, Envelope.HOLD, Envelope.RELEASE})
         {
-            final byte[] request = Envelope.begin(kind).putLong(1).toBytes();
+            final byte[] request = Envelope.begin(kind).writeLong(1).toBytes();
             assertFalse(isAllowed(limit, user, request));
             assertEquals(kind >= Envelope.HOLD, isAllowed(limit, administrator, request));
         }
@@ -236,8 +236,8 @@ class MessagingTest
     @Test
     void truncatedOrRandomEnvelopesAreRefusedAndStopNoReplica()
     {
-        final byte[] whole = Envelope.begin(Envelope.DELIVER).putInt(9).putText("x").putLong(0).putLong(1)
-            .putInt(1).putBytes(new byte[12]).toBytes();
+        final byte[] whole = Envelope.begin(Envelope.DELIVER).writeInt(9).writeText("x").writeLong(0).writeLong(1)
+            .writeInt(1).writeBytes(new byte[12]).toBytes();
         script(host -> CompletableFuture.allOf(IntStream.range(0, 2_000).mapToObj(i ->
         {
             final byte[] bytes = Arrays.copyOf(whole, 9 + host.random().nextInt(whole.length - 9));

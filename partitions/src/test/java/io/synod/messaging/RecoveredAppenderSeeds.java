@@ -19,7 +19,6 @@ import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.recovery.Disasters;
 import io.synod.recovery.copy.Finding;
 import io.synod.simulation.LogsHost;
@@ -28,6 +27,7 @@ import io.synod.simulation.SimulatedCopy;
 import io.synod.simulation.Simulation;
 import io.synod.store.StoreMachine;
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.TopicLogs;
@@ -105,7 +105,7 @@ public final class RecoveredAppenderSeeds
         return untilRecovery(host, AtomicSeeds.open(host).thenCompose(to -> to.offset("n").thenCompose(count ->
         {
             final AtomicBatch batch = new AtomicBatch().moveOffset("n", count, count + 1);
-            TARGETS.forEach(name -> batch.add(name, new FieldWriter().putLong(id).toBytes()));
+            TARGETS.forEach(name -> batch.add(name, new FieldWriter().writeLong(id).toBytes()));
             return to.append(batch);
         })).thenApply(isAppended -> isAppended && acknowledged.add(id)));
     }
@@ -181,7 +181,7 @@ public final class RecoveredAppenderSeeds
         final List<Long> ids = new ArrayList<>();
         final TargetReader reader = new TargetReader(target::counts,
             (sequence, timeNs, session, buffer, offset, length) ->
-                ids.add(new FieldReader(buffer, offset, length).getLong()));
+                ids.add(new FieldReader(buffer, offset, length).readLong()));
         long sequence = 0;
         for (final byte[] command : copy.decidedCommands())
         {

@@ -14,7 +14,7 @@ import io.synod.LogOptions;
 import io.synod.MachineKind;
 import io.synod.NamedLogs;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * Sends numbered messages to the log that a command names, and expects those of each sender in order. It answers every
@@ -35,7 +35,7 @@ final class Relay implements MessagingMachine
 
     static byte[] send(final String target, final int padding)
     {
-        return new FieldWriter().putText(target).putInt(padding).toBytes();
+        return new FieldWriter().writeText(target).writeInt(padding).toBytes();
     }
 
     private long[] countsOf(final String log)
@@ -47,21 +47,21 @@ final class Relay implements MessagingMachine
     public void onCommand(final Command command, final Reply reply)
     {
         final FieldReader in = new FieldReader(command.buffer(), command.offset(), command.length());
-        final String target = in.getText();
-        final boolean isSent = outbox.offer(target, message(countsOf(target)[0] + 1, in.getInt()));
+        final String target = in.readText();
+        final boolean isSent = outbox.offer(target, message(countsOf(target)[0] + 1, in.readInt()));
         countsOf(target)[0] += isSent ? 1 : 0;
-        reply.reply(new FieldWriter().putBoolean(isSent).buffer(), 0, 1);
+        reply.reply(new FieldWriter().writeBoolean(isSent).buffer(), 0, 1);
     }
 
     private static byte[] message(final long number, final int padding)
     {
-        return new FieldWriter().putLong(number).putBytes(new byte[padding]).toBytes();
+        return new FieldWriter().writeLong(number).writeBytes(new byte[padding]).toBytes();
     }
 
     @Override
     public void onMessage(final String sender, final byte[] message, final long timeNs)
     {
-        final long number = new FieldReader(message).getLong();
+        final long number = new FieldReader(message).readLong();
         if (number != ++countsOf(sender)[1])
         {
             throw new AssertionError("message " + number + " of " + sender + " came in place " + countsOf(sender)[1]);
@@ -77,7 +77,7 @@ final class Relay implements MessagingMachine
     {
         final long[] found =
             counts.getOrDefault(query.buffer().getStringWithoutLengthUtf8(query.offset(), query.length()), new long[2]);
-        reply.reply(new FieldWriter().putLong(found[0]).putLong(found[1]).buffer(), 0, 2 * Long.BYTES);
+        reply.reply(new FieldWriter().writeLong(found[0]).writeLong(found[1]).buffer(), 0, 2 * Long.BYTES);
     }
 
     /** Returns the number of messages that a log has sent to another, and the number that it has received from it. */
@@ -86,7 +86,7 @@ final class Relay implements MessagingMachine
         try
         {
             return logs.log(log).query(other.getBytes(StandardCharsets.UTF_8), Consistency.LINEARIZABLE)
-                .thenApply(FieldReader::new).thenApply(in -> List.of(in.getLong(), in.getLong()));
+                .thenApply(FieldReader::new).thenApply(in -> List.of(in.readLong(), in.readLong()));
         }
         catch (final InterruptedException ex)
         {
@@ -97,8 +97,8 @@ final class Relay implements MessagingMachine
     @Override
     public Snapshot snapshot()
     {
-        return new FieldWriter().putAll(counts.entrySet(),
-            (entry, out) -> out.putText(entry.getKey()).putLong(entry.getValue()[0]).putLong(entry.getValue()[1]))
+        return new FieldWriter().writeAll(counts.entrySet(),
+            (entry, out) -> out.writeText(entry.getKey()).writeLong(entry.getValue()[0]).writeLong(entry.getValue()[1]))
             ::writeTo;
     }
 
@@ -106,7 +106,8 @@ final class Relay implements MessagingMachine
     public void restore(final InputStream in) throws IOException
     {
         counts.clear();
-        FieldReader.readFrom(in).getAll(from -> Map.entry(from.getText(), new long[]{from.getLong(), from.getLong()}))
+        FieldReader.readFrom(in)
+            .readAll(from -> Map.entry(from.readText(), new long[]{from.readLong(), from.readLong()}))
             .forEach(entry -> counts.put(entry.getKey(), entry.getValue()));
     }
 }

@@ -165,11 +165,11 @@ public final class RecoveredStoreSeeds
         if (Messaging.isReserved(new UnsafeBuffer(command), 0, command.length) && command[Long.BYTES] == 1)
         {
             final FieldReader in = new FieldReader(Arrays.copyOfRange(command, Long.BYTES + 1, command.length));
-            in.getInt();
-            in.getText();
-            in.getLong();
-            in.getLong();
-            in.getAll(FieldReader::getBytes).stream()
+            in.readInt();
+            in.readText();
+            in.readLong();
+            in.readLong();
+            in.readAll(FieldReader::readBytes).stream()
                 .filter(message -> message[0] == Wire.DECISION && message[message.length - 1] == 0)
                 .map(message -> new FieldReader(Arrays.copyOfRange(message, 1, message.length)))
                 .forEach(decision -> aborted.add(Stamp.read(decision).toString()));
@@ -179,12 +179,12 @@ public final class RecoveredStoreSeeds
     private static void noteMark(final byte[] command, final Reports reports)
     {
         final FieldReader in = new FieldReader(command);
-        if (in.getByte() == Wire.COMMIT)
+        if (in.readByte() == Wire.COMMIT)
         {
             final Stamp id = Stamp.read(in);
             Stamp.read(in);
-            in.getAll(Stamp::read);
-            final List<TxnPart> parts = in.getAll(TxnPart::read);
+            in.readAll(Stamp::read);
+            final List<TxnPart> parts = in.readAll(TxnPart::read);
             parts.stream().flatMap(part -> part.writes().stream()).map(write -> markOf(write.key()))
                 .filter(mark -> !mark.isEmpty())
                 .forEach(mark -> reports.marksById.put(id + "@" + parts.get(0).partition(), mark));

@@ -31,13 +31,13 @@ import io.synod.StateLimit;
 import io.synod.failure.Reason;
 import io.synod.messaging.Messaging;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.support.Causes;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Ruling;
@@ -302,7 +302,7 @@ class PartitionedStoreTest
                 final FieldWriter late = Wire.begin(Wire.COMMIT, new Stamp(1, 2, 3));
                 Stamp.LAST.write(late);
                 final TxnPart part = new TxnPart(0, List.of(), List.of(new KeyWrite(new byte[]{'b'}, new byte[0])));
-                return submit(late.putInt(0).putAll(List.of(part), TxnPart::write).toBytes());
+                return submit(late.writeInt(0).writeAll(List.of(part), TxnPart::write).toBytes());
             })
             .thenAccept(reply -> assertEquals(Verdict.STALE, Verdict.read(new FieldReader(reply))))
             .thenRun(() -> assertThrows(IllegalArgumentException.class, () -> store.outcome("1-2@0"))));
@@ -319,11 +319,11 @@ class PartitionedStoreTest
     {
         final FieldWriter read = Wire.begin(Wire.READ);
         Span.of(new byte[]{'a'}).write(read);
-        script(() -> ask(read.putInt(1)).thenCompose(page ->
+        script(() -> ask(read.writeInt(1)).thenCompose(page ->
         {
             Ruling.read(page);
-            page.getLong();
-            final FieldWriter check = Wire.begin(Wire.CHECK).putBoolean(false);
+            page.readLong();
+            final FieldWriter check = Wire.begin(Wire.CHECK).writeBoolean(false);
             new TxnPart(0, List.of(ReadMark.read(page)), List.of()).write(check);
             final Map<String, Long> cut = Map.of("s/partition-0", host.lastSequence("s/partition-0"));
             return put(store, "a").thenRun(() -> host.restore(cut)).thenCompose(restored -> host.after(SECOND))
@@ -449,7 +449,7 @@ class PartitionedStoreTest
     {
         final FieldWriter commit = Wire.begin(Wire.COMMIT, new Stamp(1_700_000_000_000_000_000L, 2, 3));
         Stamp.LAST.write(commit);
-        final byte[] whole = commit.putInt(0).putAll(Stream.of(0, 1).map(number -> new TxnPart(number,
+        final byte[] whole = commit.writeInt(0).writeAll(Stream.of(0, 1).map(number -> new TxnPart(number,
             List.of(new ReadMark(Span.of(new byte[]{(byte)('b' + 8 * number)}), 0, 0, 0)),
             List.of(new KeyWrite(new byte[]{(byte)('c' + 8 * number)}, null)))).toList(), TxnPart::write).toBytes();
         script(() -> CompletableFuture.allOf(IntStream.range(0, 1_500).mapToObj(i ->

@@ -21,8 +21,8 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyRange;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Ruling;
@@ -202,9 +202,9 @@ class SnapshotReadTest
 
     private static CompletableFuture<Long> revision(final ScriptedStore script)
     {
-        return ask(script, Wire.begin(Wire.PROGRESS).putLong(-1)).thenApply(reply ->
+        return ask(script, Wire.begin(Wire.PROGRESS).writeLong(-1)).thenApply(reply ->
         {
-            assertTrue(Ruling.read(reply).verdict() == Verdict.OK && reply.getLong() > 0);
+            assertTrue(Ruling.read(reply).verdict() == Verdict.OK && reply.readLong() > 0);
             return Progress.read(reply).revision();
         });
     }
@@ -213,7 +213,7 @@ class SnapshotReadTest
     {
         final FieldWriter query = Wire.begin(Wire.READ_AT);
         Span.ALL.write(query);
-        point.write(query.putInt(1).putBoolean(false));
+        point.write(query.writeInt(1).writeBoolean(false));
         return ask(script, query).thenApply(Verdict::read);
     }
 

@@ -3,6 +3,8 @@ package io.synod.store;
 
 import java.nio.charset.StandardCharsets;
 
+import io.synod.support.FieldWriter;
+
 /** Adds to a number: {@link Op#add}. */
 public final class Add extends Op
 {
@@ -36,7 +38,7 @@ public final class Add extends Op
     }
 
     @Override
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeByte(ADD);
         out.writeBytes(key);

@@ -4,6 +4,7 @@ package io.synod.store;
 import java.util.Optional;
 
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 
 /** A key that was set or deleted, as reported by a {@link Watch}. */
 public final class Change
@@ -90,7 +91,7 @@ public final class Change
         return key.length + (now == null ? 0 : now.value().length) + (before == null ? 0 : before.value().length);
     }
 
-    static void write(final MessageWriter out, final Version version, final boolean hasOld)
+    static void write(final FieldWriter out, final Version version, final boolean hasOld)
     {
         out.writeLong(version.revision());
         out.writeInt(version.part());

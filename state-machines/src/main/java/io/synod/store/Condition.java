@@ -4,6 +4,8 @@ package io.synod.store;
 import java.util.Arrays;
 import java.util.Objects;
 
+import io.synod.support.FieldWriter;
+
 /** A condition of a {@link Txn}, on one key or on every key of a range. */
 public final class Condition
 {
@@ -133,7 +135,7 @@ public final class Condition
         return property != Property.VALUE && relation.holds(Long.compare(0, number));
     }
 
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeByte(property.ordinal());
         out.writeByte(relation.ordinal());

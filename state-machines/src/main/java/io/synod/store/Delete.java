@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
+import io.synod.support.FieldWriter;
+
 /** Deletes keys: {@link Op#delete(KeyRange)}. */
 public final class Delete extends Op
 {
@@ -34,7 +36,7 @@ public final class Delete extends Op
     }
 
     @Override
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeByte(DELETE);
         out.writeBoolean(returnsOld);

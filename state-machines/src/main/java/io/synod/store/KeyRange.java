@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
+import io.synod.support.FieldWriter;
+
 /** A range of keys in byte order: a single key, all with a prefix, or all between two. */
 public final class KeyRange
 {
@@ -178,7 +180,7 @@ public final class KeyRange
         return 31 * Arrays.hashCode(from) + Arrays.hashCode(limit);
     }
 
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeBytes(from);
         out.writeBytes(limit);

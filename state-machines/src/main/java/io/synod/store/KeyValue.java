@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.synod.annotation.Internal;
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 
 /** A key and its value, as of some revision. */
 public final class KeyValue
@@ -107,7 +108,7 @@ public final class KeyValue
     }
 
     /** Writes a version that is not a deletion. */
-    static void write(final MessageWriter out, final Version version, final boolean hasValue)
+    static void write(final FieldWriter out, final Version version, final boolean hasValue)
     {
         out.writeBytes(version.key());
         if (hasValue && isLong(version))
@@ -127,7 +128,7 @@ public final class KeyValue
     static KeyValue read(final MessageReader in)
     {
         final byte[] key = in.readBytes();
-        final boolean isElsewhere = in.skip(ELSEWHERE);
+        final boolean isElsewhere = in.skipInt(ELSEWHERE);
         final byte[] value = isElsewhere ? null : in.readBytesOrNull();
         final KeyValue found = new KeyValue(key, value == null ? new byte[0] : value, in.readLong(), in.readLong(),
             in.readLong(), in.readLong());

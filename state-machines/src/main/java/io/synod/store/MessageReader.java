@@ -9,22 +9,18 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Decodes what a {@link MessageWriter} wrote. Checks all lengths, because the bytes are untrusted. */
-final class MessageReader
-{
-    private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
+import io.synod.support.BoundedReader;
+import io.synod.support.FieldWriter;
 
-    private final DirectBuffer buffer;
-    private final int limit;
-    private int at;
+/** Decodes what a {@link FieldWriter} wrote. Checks all lengths, because the bytes are untrusted. */
+final class MessageReader extends BoundedReader
+{
     /** Decoded keys whose long values must still be fetched. */
     final List<KeyValue> longValues = new ArrayList<>(0);
 
     MessageReader(final DirectBuffer buffer, final int offset, final int length)
     {
-        this.buffer = buffer;
-        at = offset;
-        limit = offset + length;
+        super(buffer, offset, length, ByteOrder.LITTLE_ENDIAN);
     }
 
     static MessageReader of(final byte[] bytes)
@@ -32,23 +28,14 @@ final class MessageReader
         return new MessageReader(new UnsafeBuffer(bytes), 0, bytes.length);
     }
 
-    private int take(final int length)
+    @Override
+    protected RuntimeException overrun(final int length)
     {
-        if (length < 0 || length > limit - at)
-        {
-            throw new MalformedMessageException(length + " bytes are expected, but only " + (limit - at) + " remain");
-        }
-        final int start = at;
-        at += length;
-        return start;
+        return new MalformedMessageException(length + " bytes are expected, but only " + remaining() + " remain");
     }
 
-    int readByte()
-    {
-        return buffer.getByte(take(Byte.BYTES));
-    }
-
-    boolean readBoolean()
+    @Override
+    public boolean readBoolean()
     {
         return readFlags(1) != 0;
     }
@@ -62,38 +49,6 @@ final class MessageReader
             throw new MalformedMessageException("flags " + flags + " are not known to this release");
         }
         return flags;
-    }
-
-    int readInt()
-    {
-        return buffer.getInt(take(Integer.BYTES), ORDER);
-    }
-
-    long readLong()
-    {
-        return buffer.getLong(take(Long.BYTES), ORDER);
-    }
-
-    /** Consumes the next int if it equals {@code number}, and returns whether it did. */
-    boolean skip(final int number)
-    {
-        final boolean isNext = limit - at >= Integer.BYTES && buffer.getInt(at, ORDER) == number;
-        at += isNext ? Integer.BYTES : 0;
-        return isNext;
-    }
-
-    /** Returns null for the length -1. */
-    byte[] readBytesOrNull()
-    {
-        final int length = readInt();
-        if (length == -1)
-        {
-            return null;
-        }
-        final int start = take(length);
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(start, bytes);
-        return bytes;
     }
 
     byte[] readBytes()
@@ -115,15 +70,10 @@ final class MessageReader
     int readCount(final int leastLength)
     {
         final int count = readInt();
-        if (count < 0 || (long)count * leastLength > limit - at)
+        if (count < 0 || (long)count * leastLength > remaining())
         {
-            throw new MalformedMessageException(count + " items do not fit into " + (limit - at) + " bytes");
+            throw new MalformedMessageException(count + " items do not fit into " + remaining() + " bytes");
         }
         return count;
-    }
-
-    boolean isAtEnd()
-    {
-        return at == limit;
     }
 }

@@ -3,6 +3,8 @@ package io.synod.store;
 
 import java.util.Objects;
 
+import io.synod.support.FieldWriter;
+
 /**
  * One step of a {@link Txn}: a {@linkplain #put put}, {@linkplain #delete delete}, {@linkplain #get read} or
  * {@linkplain #add addition}, or a nested transaction.
@@ -74,7 +76,7 @@ public abstract class Op
         return new Add(Keys.bytes(key), delta);
     }
 
-    abstract void write(MessageWriter out);
+    abstract void write(FieldWriter out);
 
     static Op read(final MessageReader in, final int depth)
     {

@@ -3,6 +3,8 @@ package io.synod.store;
 
 import java.util.Objects;
 
+import io.synod.support.FieldWriter;
+
 /** Sets a key: {@link Op#put(String, byte[])}. */
 public final class Put extends Op
 {
@@ -94,7 +96,7 @@ public final class Put extends Op
     }
 
     @Override
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeByte(PUT);
         out.writeByte(flags);

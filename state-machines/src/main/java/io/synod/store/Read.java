@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
+import io.synod.support.FieldWriter;
+
 /** Reads keys: {@link Op#get} and {@link Op#list}. */
 public final class Read extends Op
 {
@@ -78,7 +80,7 @@ public final class Read extends Op
     }
 
     @Override
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeByte(READ);
         out.writeByte(flags);

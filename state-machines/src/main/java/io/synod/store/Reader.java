@@ -7,6 +7,7 @@ import java.util.List;
 import io.synod.ReplicatedStateMachine;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 
 /** Writes keys and changes into responses, as many as fit. */
 final class Reader
@@ -52,7 +53,7 @@ final class Reader
         }
     }
 
-    private static boolean isFull(final MessageWriter answer)
+    private static boolean isFull(final FieldWriter answer)
     {
         return answer.isTooLong() || answer.length() > ReplicatedStateMachine.Reply.MAX_LENGTH - RESERVED;
     }
@@ -71,7 +72,7 @@ final class Reader
      * Writes the result of a step, looking at up to {@code maxCount} keys. Returns the key from which to continue; null
      * if there are no more.
      */
-    byte[] read(final Read read, final int maxCount, final MessageWriter answer)
+    byte[] read(final Read read, final int maxCount, final FieldWriter answer)
     {
         final int start = answer.length();
         final boolean isPaged = maxCount != Integer.MAX_VALUE;
@@ -107,7 +108,7 @@ final class Reader
         final int maxCount,
         final boolean isPaged,
         final Found found,
-        final MessageWriter answer)
+        final FieldWriter answer)
     {
         final int before = answer.length();
         final boolean isEnough =
@@ -130,7 +131,7 @@ final class Reader
 
     /** Writes a value's length, and as many of its bytes from {@code offset} on as fit. */
     void value(
-        final byte[] key, final long revision, final long number, final int offset, final MessageWriter answer)
+        final byte[] key, final long revision, final long number, final int offset, final FieldWriter answer)
     {
         final Version version = keyspace.find(key, revision, number);
         if (version == null || version.isDeleted())
@@ -153,7 +154,7 @@ final class Reader
         final int fromPart,
         final List<KeyRange> ranges,
         final boolean hasOld,
-        final MessageWriter answer)
+        final FieldWriter answer)
     {
         checkOldest(fromRevision, keyspace.oldestTold());
         final int pageLength =

@@ -6,6 +6,8 @@ import java.util.List;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.support.FieldWriter;
+
 /**
  * Encodes commands and queries. The first byte is the kind; {@link Txn} and {@link Read} each have their own. A release
  * refuses kinds that it does not know, without changing anything.
@@ -52,16 +54,16 @@ final class Request
     {
     }
 
-    private static MessageWriter begin(final int kind)
+    private static FieldWriter begin(final int kind)
     {
-        final MessageWriter out = new MessageWriter(Integer.MAX_VALUE);
+        final FieldWriter out = new FieldWriter(Integer.MAX_VALUE);
         out.writeByte(kind);
         return out;
     }
 
     static byte[] of(final Op op)
     {
-        final MessageWriter out = new MessageWriter(Integer.MAX_VALUE);
+        final FieldWriter out = new FieldWriter(Integer.MAX_VALUE);
         op.write(out);
         return out.toBytes();
     }
@@ -72,7 +74,7 @@ final class Request
      */
     static byte[] lease(final long id, final byte[] behind)
     {
-        final MessageWriter out = begin(LEASE);
+        final FieldWriter out = begin(LEASE);
         out.writeLong(id);
         if (behind != null)
         {
@@ -84,7 +86,7 @@ final class Request
     /** Asks for the rest of a value that exceeds one response. */
     static byte[] value(final KeyValue key)
     {
-        final MessageWriter out = begin(VALUE);
+        final FieldWriter out = begin(VALUE);
         out.writeBytes(key.keyBytes());
         out.writeLong(key.revision());
         out.writeLong(key.version());
@@ -95,14 +97,14 @@ final class Request
     /** Encodes a request whose only field is a number. */
     static byte[] of(final int kind, final long number)
     {
-        final MessageWriter out = begin(kind);
+        final FieldWriter out = begin(kind);
         out.writeLong(number);
         return out.toBytes();
     }
 
     static byte[] grant(final long id, final long ttlNs)
     {
-        final MessageWriter out = begin(GRANT);
+        final FieldWriter out = begin(GRANT);
         out.writeLong(id);
         out.writeLong(ttlNs);
         return out.toBytes();
@@ -110,7 +112,7 @@ final class Request
 
     static byte[] noRoom(final long used, final long limit)
     {
-        final MessageWriter out = begin(NO_ROOM);
+        final FieldWriter out = begin(NO_ROOM);
         out.writeLong(used);
         out.writeLong(limit);
         return out.toBytes();
@@ -118,28 +120,28 @@ final class Request
 
     static byte[] replaceUsers(final byte[] next)
     {
-        final MessageWriter out = begin(REPLACE_USERS);
+        final FieldWriter out = begin(REPLACE_USERS);
         out.writeBytes(next);
         return out.toBytes();
     }
 
     static byte[] noRight(final String why)
     {
-        final MessageWriter out = begin(NO_RIGHT);
+        final FieldWriter out = begin(NO_RIGHT);
         out.writeText(why);
         return out.toBytes();
     }
 
     static byte[] below(final String prefix, final DirectBuffer request, final int offset, final int length)
     {
-        final MessageWriter out = begin(BELOW);
+        final FieldWriter out = begin(BELOW);
         out.writeText(prefix);
         return wrap(out, request, offset, length);
     }
 
     static byte[] ofTenant(final Tenant tenant, final DirectBuffer request, final int offset, final int length)
     {
-        final MessageWriter out = begin(OF_TENANT);
+        final FieldWriter out = begin(OF_TENANT);
         tenant.write(out);
         return wrap(out, request, offset, length);
     }
@@ -156,7 +158,7 @@ final class Request
         return in.readByte();
     }
 
-    private static byte[] wrap(final MessageWriter out, final DirectBuffer request, final int offset, final int length)
+    private static byte[] wrap(final FieldWriter out, final DirectBuffer request, final int offset, final int length)
     {
         for (int i = 0; i < length; i++)
         {
@@ -167,7 +169,7 @@ final class Request
 
     static byte[] limit(final int memberId, final long limit)
     {
-        final MessageWriter out = begin(LIMIT);
+        final FieldWriter out = begin(LIMIT);
         out.writeInt(memberId);
         out.writeLong(limit);
         return out.toBytes();
@@ -175,7 +177,7 @@ final class Request
 
     static byte[] renew(final List<Long> ids)
     {
-        final MessageWriter out = begin(RENEW);
+        final FieldWriter out = begin(RENEW);
         out.writeInt(ids.size());
         ids.forEach(out::writeLong);
         return out.toBytes();
@@ -184,7 +186,7 @@ final class Request
     static byte[] changes(
         final long fromRevision, final int fromPart, final boolean hasOld, final List<KeyRange> ranges)
     {
-        final MessageWriter out = begin(CHANGES);
+        final FieldWriter out = begin(CHANGES);
         out.writeLong(fromRevision);
         out.writeInt(fromPart);
         out.writeBoolean(hasOld);

@@ -17,6 +17,7 @@ import io.synod.annotation.Internal;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.KeyspaceView;
 import io.synod.store.engine.Lease;
+import io.synod.support.FieldWriter;
 
 /**
  * The state machine behind {@link Store}. Each member of the cluster hosts one:
@@ -36,7 +37,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     private final Keyspace keyspace = new Keyspace();
     private final TxnRunner runner = new TxnRunner(keyspace);
     private final Reader reader = new Reader(keyspace);
-    private final MessageWriter answer = new MessageWriter(Reply.MAX_LENGTH);
+    private final FieldWriter answer = new FieldWriter(Reply.MAX_LENGTH);
     private final StoreLimit limit;
     private Timers timers;
 
@@ -109,11 +110,11 @@ public final class StoreMachine implements ReplicatedStateMachine
             refuse(Refusal.ANSWER_TOO_LONG, keyspace.revision(), "all steps were applied, but the result is longer " +
                 "than " + Reply.MAX_LENGTH + " bytes: read it at revision " + keyspace.revision());
         }
-        else if (answer.buffer.getByte(0) == 0)
+        else if (answer.buffer().getByte(0) == 0)
         {
             answer.setLong(1, keyspace.revision());
         }
-        reply.reply(answer.buffer, 0, answer.length());
+        reply.reply(answer.buffer(), 0, answer.length());
     }
 
     @Override
@@ -398,7 +399,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         {
             refuse(Refusal.MALFORMED, keyspace.revision(), ex.getMessage());
         }
-        reply.reply(answer.buffer, 0, answer.length());
+        reply.reply(answer.buffer(), 0, answer.length());
     }
 
     /** Returns false if there is nothing new for the watcher. */
@@ -552,7 +553,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     public void refuse(final String why, final Reply reply)
     {
         refuse(Refusal.MALFORMED, keyspace.revision(), why);
-        reply.reply(answer.buffer, 0, answer.length());
+        reply.reply(answer.buffer(), 0, answer.length());
     }
 
     /** Returns the command that runs a step, for tools that append to a stopped store's log. */

@@ -2,6 +2,7 @@
 package io.synod.store;
 
 import io.synod.store.engine.Lease;
+import io.synod.support.FieldWriter;
 
 /**
  * A client whose credentials have a prefix. It may use only its own leases.
@@ -19,7 +20,7 @@ record Tenant(String name, String prefix, boolean claimsEmpty)
         return new Tenant(in.readText(), in.readText(), in.readBoolean());
     }
 
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeText(name);
         out.writeText(prefix);

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import io.synod.support.FieldWriter;
+
 /**
  * A transaction: a list of steps that all take effect at one revision, or not at all.
  * <pre>{@code
@@ -87,7 +89,7 @@ public final class Txn extends Op
     }
 
     @Override
-    void write(final MessageWriter out)
+    void write(final FieldWriter out)
     {
         out.writeByte(TXN);
         out.writeInt(conditions.size());
@@ -96,7 +98,7 @@ public final class Txn extends Op
         write(out, otherwise);
     }
 
-    private static void write(final MessageWriter out, final List<Op> steps)
+    private static void write(final FieldWriter out, final List<Op> steps)
     {
         out.writeInt(steps.size());
         steps.forEach(step -> step.write(out));

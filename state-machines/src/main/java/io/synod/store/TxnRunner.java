@@ -7,6 +7,7 @@ import java.util.List;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.Lease;
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 
 /**
  * Runs a transaction in three passes: choose the branches, check that every step can run, and only then apply the
@@ -34,7 +35,7 @@ final class TxnRunner
     }
 
     /** Runs a transaction and writes its result. Throws {@link Refused} if it cannot run; nothing has changed then. */
-    void run(final Txn txn, final MessageWriter answer)
+    void run(final Txn txn, final FieldWriter answer)
     {
         final int ranges = rangesIn(txn);
         if (ranges > MAX_RANGES)
@@ -161,7 +162,7 @@ final class TxnRunner
         }
     }
 
-    private void run(final Branch branch, final MessageWriter answer)
+    private void run(final Branch branch, final FieldWriter answer)
     {
         writeHead(answer, branch.isMet, false, branch.steps.size());
         answer.writeInt(0);
@@ -194,14 +195,14 @@ final class TxnRunner
     }
 
     static void writeHead(
-        final MessageWriter answer, final boolean succeeded, final boolean hasMore, final long count)
+        final FieldWriter answer, final boolean succeeded, final boolean hasMore, final long count)
     {
         answer.writeBoolean(succeeded);
         answer.writeBoolean(hasMore);
         answer.writeLong(count);
     }
 
-    private void put(final Put put, final MessageWriter answer)
+    private void put(final Put put, final FieldWriter answer)
     {
         // This transaction gets the next revision.
         final byte[] key =
@@ -217,7 +218,7 @@ final class TxnRunner
     }
 
     /** Writes the result of a single-key step. {@code version} may be null. */
-    private static void writeKey(final MessageWriter answer, final boolean succeeded, final Version version)
+    private static void writeKey(final FieldWriter answer, final boolean succeeded, final Version version)
     {
         writeHead(answer, succeeded, false, 1);
         answer.writeInt(version == null ? 0 : 1);
@@ -228,7 +229,7 @@ final class TxnRunner
         answer.writeInt(0);
     }
 
-    private void add(final Add add, final MessageWriter answer)
+    private void add(final Add add, final FieldWriter answer)
     {
         final Version old = keyspace.get(add.key);
         final byte[] sum = add.addTo(old == null ? null : old.value());
@@ -241,7 +242,7 @@ final class TxnRunner
         writeKey(answer, true, keyspace.put(add.key, sum, old == null ? 0 : old.lease()));
     }
 
-    private void delete(final Delete delete, final MessageWriter answer)
+    private void delete(final Delete delete, final FieldWriter answer)
     {
         final List<Version> found = new ArrayList<>();
         keyspace.scan(delete.range.from, delete.range.limit, 0, version ->

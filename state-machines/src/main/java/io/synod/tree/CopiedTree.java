@@ -150,9 +150,9 @@ final class CopiedTree
             isCut = body == null;
             if (!isCut)
             {
-                lastKey = body.readBytes();
+                lastKey = body.readBytesOrNull();
                 tree.copy(tree.find(lastKey), Znode.restored(
-                    lastKey, body.readBytes(), Acl.shared(body.readAcl()), stat, creations));
+                    lastKey, body.readBytesOrNull(), Acl.shared(body.readAcl()), stat, creations));
             }
         }
         final boolean isLast = in.readBoolean();

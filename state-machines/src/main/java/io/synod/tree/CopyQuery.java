@@ -45,7 +45,7 @@ record CopyQuery(long step, long digest, boolean isWhole, byte[] lastKey, int st
             throw new MalformedRecordException("a query of kind " + kind + " is not known");
         }
         final CopyQuery query = new CopyQuery(
-            in.readLong(), in.readLong(), in.readBoolean(), in.readBytes(), in.readInt(), in.readInt());
+            in.readLong(), in.readLong(), in.readBoolean(), in.readBytesOrNull(), in.readInt(), in.readInt());
         if (query.stepOffset < 0 || query.nodeOffset < 0)
         {
             throw new MalformedRecordException("a query has a negative offset");

@@ -53,7 +53,7 @@ final class Pieces
         final int wholeLength = in.readInt();
         final int wholeChecksum = in.readInt();
         final int offset = in.readInt();
-        final byte[] piece = in.readBytes();
+        final byte[] piece = in.readBytesOrNull();
         if (piece.length == wholeLength)
         {
             forget();

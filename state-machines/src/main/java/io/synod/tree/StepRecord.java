@@ -83,7 +83,7 @@ final class StepRecord
         tree.leap(in.readLong());
         while (in.readBoolean())
         {
-            final byte[] key = in.readBytes();
+            final byte[] key = in.readBytesOrNull();
             final Znode old = tree.find(key);
             tree.copy(old, in.readBoolean() ? readNode(in, key, old) : null);
         }
@@ -95,7 +95,7 @@ final class StepRecord
         final Stat stat = in.readStat();
         final int creations = in.readInt();
         final List<Acl> acl = Acl.shared(in.readAcl());
-        return in.readBoolean() ? Znode.restored(key, in.readBytes(), acl, stat, creations) :
+        return in.readBoolean() ? Znode.restored(key, in.readBytesOrNull(), acl, stat, creations) :
             old == null ? null : old.withAllButData(acl, stat, creations);
     }
 

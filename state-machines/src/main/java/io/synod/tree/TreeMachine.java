@@ -158,8 +158,8 @@ public final class TreeMachine implements ReplicatedStateMachine
                 recent.keep(sessions.clock().replicatedNs(), tree.freeze(step), tree.digest());
                 tell(origin, TreeError.OK, List.of(), null);
             }
-            case TreeRequest.OPEN -> open(origin, in.readBytes(), in.readInt());
-            case TreeRequest.ATTACH -> attach(origin, in.readLong(), in.readBytes(), in.readInt(),
+            case TreeRequest.OPEN -> open(origin, in.readBytesOrNull(), in.readInt());
+            case TreeRequest.ATTACH -> attach(origin, in.readLong(), in.readBytesOrNull(), in.readInt(),
                 in.isAtEnd() ? Long.MAX_VALUE : in.readLong());
             case TreeRequest.TOUCH -> in.readList(RecordReader::readLong).forEach(this::touch);
             case TreeRequest.CLOSE -> close(origin, in.readLong(), in.readLong());

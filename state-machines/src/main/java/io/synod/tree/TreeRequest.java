@@ -93,7 +93,7 @@ public final class TreeRequest
     {
         private static ForeignNode read(final RecordReader in)
         {
-            return new ForeignNode(in.readText(), in.readBytes(), in.readAcl(), in.readStat());
+            return new ForeignNode(in.readText(), in.readBytesOrNull(), in.readAcl(), in.readStat());
         }
     }
 
@@ -311,9 +311,9 @@ public final class TreeRequest
         return switch (kind)
         {
             case CREATE -> new TreeOp.Create(
-                path, in.readBytes(), in.readAcl(), lifetime(in.readByte()), in.readBoolean(), in.readLong());
+                path, in.readBytesOrNull(), in.readAcl(), lifetime(in.readByte()), in.readBoolean(), in.readLong());
             case DELETE -> new TreeOp.Delete(path, in.readInt());
-            case SET_DATA -> new TreeOp.SetData(path, in.readBytes(), in.readInt());
+            case SET_DATA -> new TreeOp.SetData(path, in.readBytesOrNull(), in.readInt());
             case SET_ACL -> new TreeOp.SetAcl(path, in.readAcl(), in.readInt());
             case CHECK -> new TreeOp.Check(path, in.readInt());
             default -> throw new MalformedRecordException("a change of kind " + kind + " is not known to this release");

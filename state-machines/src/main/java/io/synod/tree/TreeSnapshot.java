@@ -121,7 +121,7 @@ final class TreeSnapshot
         for (int left = in.readInt(); left > 0; left--)
         {
             final RecordReader record = readRecord(in);
-            sessions.put(new Session(record.readLong(), record.readBytes(), record.readInt(), record.readLong(),
+            sessions.put(new Session(record.readLong(), record.readBytesOrNull(), record.readInt(), record.readLong(),
                 record.readLong(), record.readLong(), record.readBoolean()));
         }
         tree.restore(zxid, add -> readNodes(in, add));
@@ -137,12 +137,12 @@ final class TreeSnapshot
         final Map<List<Acl>, List<Acl>> known = new HashMap<>();
         for (RecordReader record = readRecord(in); !record.isAtEnd(); record = readRecord(in))
         {
-            final byte[] key = record.readBytes();
+            final byte[] key = record.readBytesOrNull();
             if (key == null)
             {
                 throw new MalformedRecordException("a node has no path");
             }
-            final byte[] data = record.readBytes();
+            final byte[] data = record.readBytesOrNull();
             final List<Acl> acl = known.computeIfAbsent(record.readAcl(), Acl::shared);
             add.accept(Znode.restored(key, data, acl, record.readStat(), record.readInt()));
         }

@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.Caller;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
+import io.synod.support.FieldWriter;
 import io.synod.tree.MalformedRecordException;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeRequest;
@@ -62,7 +63,7 @@ class StoreCommandsFuzzTest extends FuzzTarget
 
     private static byte[] valueQuery()
     {
-        final MessageWriter out = new MessageWriter(Integer.MAX_VALUE);
+        final FieldWriter out = new FieldWriter(Integer.MAX_VALUE);
         out.writeByte(Request.VALUE);
         out.writeText("key1");
         out.writeLong(2);

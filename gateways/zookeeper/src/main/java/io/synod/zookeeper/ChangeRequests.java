@@ -75,7 +75,7 @@ final class ChangeRequests
         {
             case OpCode.CREATE, OpCode.CREATE2, OpCode.CREATE_CONTAINER, OpCode.CREATE_TTL -> readCreate(type, in);
             case OpCode.DELETE -> new TreeOp.Delete(in.readText(), in.readInt());
-            case OpCode.SET_DATA -> new TreeOp.SetData(in.readText(), in.readBytes(), in.readInt());
+            case OpCode.SET_DATA -> new TreeOp.SetData(in.readText(), in.readBytesOrNull(), in.readInt());
             case OpCode.SET_ACL -> new TreeOp.SetAcl(in.readText(), in.readAcl(), in.readInt());
             case OpCode.CHECK -> new TreeOp.Check(in.readText(), in.readInt());
             default -> throw new RequestError(RequestError.MARSHALLING_ERROR);
@@ -85,7 +85,7 @@ final class ChangeRequests
     private static TreeOp readCreate(final int type, final RecordReader in)
     {
         final String path = in.readText();
-        final byte[] data = in.readBytes();
+        final byte[] data = in.readBytesOrNull();
         final var acl = in.readAcl();
         final int mode = in.readInt();
         final long wantedTtlMs = type == OpCode.CREATE_TTL ? in.readLong() : 0;

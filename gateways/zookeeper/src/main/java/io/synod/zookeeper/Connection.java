@@ -372,7 +372,7 @@ final class Connection implements ReadRequests.Reader
     {
         in.readInt();
         final String scheme = in.readText();
-        final byte[] proof = in.readBytes();
+        final byte[] proof = in.readBytesOrNull();
         final boolean isKnown = scheme.equals("digest") && proof != null &&
             proof.length + identities.stream().mapToInt(identity -> identity.id().length()).sum() <=
             MAX_IDENTITY_LETTERS;

@@ -23,7 +23,7 @@ record Handshake(long lastZxid, int timeoutMs, long session, byte[] password, bo
         final long lastZxid = in.readLong();
         final int timeoutMs = clients.timeoutOf(in.readInt());
         final long session = in.readLong();
-        final byte[] presented = in.readBytes();
+        final byte[] presented = in.readBytesOrNull();
         final byte[] password = session != 0 ? presented : clients.upgrade() == Upgrade.IN_PROGRESS ?
             SessionPasswords.newPlainPassword() : SessionPasswords.newPassword();
         return new Handshake(lastZxid, timeoutMs, session, password, !in.isAtEnd(), clients.nowNs());

@@ -198,9 +198,9 @@ class ConnectionTest
         for (int i = 0; i < 200; i++)
         {
             assertEquals(first + i, answers.get(i).xid());
-            assertEquals(LENGTH, answers.get(i).body().readBytes().length);
+            assertEquals(LENGTH, answers.get(i).body().readBytesOrNull().length);
         }
-        assertEquals(1, answers.get(201).body().readBytes().length);
+        assertEquals(1, answers.get(201).body().readBytesOrNull().length);
     }
 
     @Test
@@ -222,7 +222,7 @@ class ConnectionTest
         work();
         final List<Frame> answers = receiveAll(client);
         assertEquals(202, answers.size());
-        answers.subList(1, 201).forEach(answer -> assertEquals(LENGTH, answer.body().readBytes().length));
+        answers.subList(1, 201).forEach(answer -> assertEquals(LENGTH, answer.body().readBytesOrNull().length));
     }
 
     private RecordWriter multiRead(final String path, final int parts)
@@ -452,7 +452,7 @@ class ConnectionTest
         answer.readInt();
         final int timeoutMs = answer.readInt();
         assertTrue(answer.readLong() != 0);
-        assertEquals(16, answer.readBytes().length);
+        assertEquals(16, answer.readBytesOrNull().length);
         return timeoutMs;
     }
 

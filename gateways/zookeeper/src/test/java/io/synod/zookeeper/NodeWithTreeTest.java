@@ -112,7 +112,7 @@ class NodeWithTreeTest
         final String members = FreePorts.members(1);
         run(members, client -> assertEquals(TreeError.OK, client.call(OpCode.CREATE, node("/kept")).error()));
         run(members, client -> assertArrayEquals(new byte[]{7}, client.call(OpCode.GET_DATA,
-            new RecordWriter().writeText("/kept").writeBoolean(false)).body().readBytes()));
+            new RecordWriter().writeText("/kept").writeBoolean(false)).body().readBytesOrNull()));
     }
 
     private static String ask(final int port, final String call, final String body) throws Exception

@@ -186,7 +186,7 @@ class SeveralMembersTest
             while (list.isEmpty())
             {
                 list.load(new ByteArrayInputStream(client.call(OpCode.GET_DATA,
-                    path(TreeRequest.MEMBERS_PATH).writeBoolean(true)).body().readBytes()));
+                    path(TreeRequest.MEMBERS_PATH).writeBoolean(true)).body().readBytesOrNull()));
             }
             assertEquals(Set.of(0L, 1L, 2L), new QuorumMaj(list).getVotingMembers().keySet());
             assertTrue(client.events.size() <= 1, "written once");

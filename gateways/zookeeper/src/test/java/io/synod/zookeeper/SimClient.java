@@ -317,7 +317,7 @@ final class SimClient
         }
         SimTree.check(session == 0 || session == opened, () -> "another session");
         session = opened;
-        password = in.readBytes();
+        password = in.readBytesOrNull();
         isConnected = true;
         resumedFrom = lastZxid;
         send(SET_WATCHES_XID, OpCode.SET_WATCHES2, null, false, null, watches.resume(lastZxid));
@@ -394,7 +394,7 @@ final class SimClient
     {
         if (call.type == OpCode.GET_DATA)
         {
-            SimTree.check(Arrays.equals(node.data(), in.readBytes()), () -> "other data" + call);
+            SimTree.check(Arrays.equals(node.data(), in.readBytesOrNull()), () -> "other data" + call);
         }
         if (call.type == OpCode.GET_CHILDREN2)
         {

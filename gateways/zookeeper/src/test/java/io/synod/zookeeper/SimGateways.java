@@ -92,7 +92,7 @@ final class SimGateways implements AutoCloseable
             final RecordReader in = connection.receive();
             in.readInt();
             in.readInt();
-            return new Session(connection, in.readLong(), in.readBytes());
+            return new Session(connection, in.readLong(), in.readBytesOrNull());
         }
 
         Session open()

@@ -331,7 +331,7 @@ final class SimTree implements TreeFollower, ReplicatedStateMachine.Timers
             in.readLong();
             in.readLong();
             in.readLong();
-            in.readBytes();
+            in.readBytesOrNull();
             in.readInt();
             check(in.isAtEnd() || replaced <= in.readLong(), () -> "a late handshake takes a session away");
         }

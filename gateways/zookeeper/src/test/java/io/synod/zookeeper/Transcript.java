@@ -247,7 +247,7 @@ final class Transcript implements AutoCloseable
             case OpCode.EXISTS, OpCode.SET_DATA, OpCode.SET_ACL, OpCode.CHECK -> stat(in);
             case OpCode.GET_DATA ->
             {
-                final byte[] data = in.readBytes();
+                final byte[] data = in.readBytesOrNull();
                 yield (data == null ? "null" : "'" + new String(data, StandardCharsets.UTF_8) + "'") +
                     " " + stat(in);
             }

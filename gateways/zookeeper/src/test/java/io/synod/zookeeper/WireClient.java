@@ -60,7 +60,7 @@ final class WireClient implements AutoCloseable
         answer.readInt();
         this.timeoutMs = answer.readInt();
         session = answer.readLong();
-        password = answer.readBytes();
+        password = answer.readBytesOrNull();
     }
 
     private void write(final RecordWriter frame) throws IOException

@@ -13,18 +13,15 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads what a {@link FieldWriter} has written. Any other input causes a {@link MalformedException}. */
-public final class FieldReader
-{
-    private final DirectBuffer buffer;
-    private final int limit;
-    private int at;
+import io.synod.support.BoundedReader;
+import io.synod.support.FieldWriter;
 
+/** Reads what a {@link FieldWriter} has written. Any other input causes a {@link MalformedException}. */
+public final class FieldReader extends BoundedReader
+{
     public FieldReader(final DirectBuffer buffer, final int offset, final int length)
     {
-        this.buffer = buffer;
-        at = offset;
-        limit = offset + length;
+        super(buffer, offset, length, ByteOrder.LITTLE_ENDIAN);
     }
 
     public FieldReader(final byte[] bytes)
@@ -44,72 +41,31 @@ public final class FieldReader
         return new FieldReader(bytes);
     }
 
-    public int getByte()
+    public byte[] readBytes()
     {
-        return buffer.getByte(take(1));
-    }
-
-    public boolean getBoolean()
-    {
-        return getByte() != 0;
-    }
-
-    public int getInt()
-    {
-        return buffer.getInt(take(Integer.BYTES), ByteOrder.LITTLE_ENDIAN);
-    }
-
-    /** Reads the next number only if it is the given one, which marks optional fields. */
-    public boolean skipInt(final int marker)
-    {
-        final boolean isThere = getInt() == marker;
-        at -= isThere ? 0 : Integer.BYTES;
-        return isThere;
-    }
-
-    public long getLong()
-    {
-        return buffer.getLong(take(Long.BYTES), ByteOrder.LITTLE_ENDIAN);
-    }
-
-    public byte[] getBytesOrNull()
-    {
-        final int length = getInt();
-        if (length == -1)
-        {
-            return null;
-        }
-        final int start = take(length);
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(start, bytes);
-        return bytes;
-    }
-
-    public byte[] getBytes()
-    {
-        final byte[] bytes = getBytesOrNull();
+        final byte[] bytes = readBytesOrNull();
         require(bytes != null, "an array is missing");
         return bytes;
     }
 
-    public String getText()
+    public String readText()
     {
-        return new String(getBytes(), StandardCharsets.UTF_8);
+        return new String(readBytes(), StandardCharsets.UTF_8);
     }
 
     /** Reads a constant that was written as its ordinal. */
-    public <T> T getOneOf(final List<T> constants)
+    public <T> T readOneOf(final List<T> constants)
     {
-        final int index = getByte();
+        final int index = readByte();
         require(index >= 0 && index < constants.size(), "a code is not known to this release");
         return constants.get(index);
     }
 
-    /** Reads the items of {@link FieldWriter#putAll}, each of which has at least one byte. */
-    public <T> List<T> getAll(final Function<FieldReader, T> reader)
+    /** Reads the items of {@link FieldWriter#writeAll}, each of which has at least one byte. */
+    public <T> List<T> readAll(final Function<FieldReader, T> reader)
     {
-        final int count = getInt();
-        require(count >= 0 && count <= limit - at, "a list is longer than its message");
+        final int count = readInt();
+        require(count >= 0 && count <= remaining(), "a list is longer than its message");
         final List<T> items = new ArrayList<>(Math.min(count, 16));
         for (int i = 0; i < count; i++)
         {
@@ -121,13 +77,13 @@ public final class FieldReader
     /** Returns whether there are more fields, which an earlier release may not have written. */
     public boolean hasMore()
     {
-        return at < limit;
+        return !isAtEnd();
     }
 
     /** Rejects trailing bytes, which may be fields of a later release. */
     public void end()
     {
-        require(at == limit, "there are unexpected trailing bytes");
+        require(isAtEnd(), "there are unexpected trailing bytes");
     }
 
     public static void require(final boolean holds, final String otherwise)
@@ -138,10 +94,9 @@ public final class FieldReader
         }
     }
 
-    private int take(final int length)
+    @Override
+    protected RuntimeException overrun(final int length)
     {
-        require(length >= 0 && length <= limit - at, "a field is longer than its message");
-        at += length;
-        return at - length;
+        return new MalformedException("a field is longer than its message");
     }
 }

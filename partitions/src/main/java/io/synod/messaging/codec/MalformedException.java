@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging.codec;
 
+import io.synod.support.FieldWriter;
+
 /** Signals bytes that no {@link FieldWriter} of this release would have written. */
 public final class MalformedException extends IllegalArgumentException
 {

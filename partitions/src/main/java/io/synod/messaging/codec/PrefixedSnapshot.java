@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.support.FieldWriter;
 
 /** The snapshot of a state machine that wraps another: its own state, and then the other's. */
 public record PrefixedSnapshot(FieldWriter prefix, ReplicatedStateMachine.Snapshot rest)

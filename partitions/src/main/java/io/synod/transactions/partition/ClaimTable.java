@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 
@@ -80,18 +80,18 @@ final class ClaimTable
 
     void write(final FieldWriter out)
     {
-        out.putAll(byTicket.entrySet(), (entry, to) ->
+        out.writeAll(byTicket.entrySet(), (entry, to) ->
         {
             entry.getKey().write(to);
             entry.getValue().footprint.write(to);
-            to.putLong(entry.getValue().untilNs);
+            to.writeLong(entry.getValue().untilNs);
         });
     }
 
     void read(final FieldReader in)
     {
         byTicket.clear();
-        in.getAll(from -> Map.entry(Stamp.read(from), new Claim(Footprint.read(from), from.getLong())))
+        in.readAll(from -> Map.entry(Stamp.read(from), new Claim(Footprint.read(from), from.readLong())))
             .forEach(entry -> byTicket.put(entry.getKey(), entry.getValue()));
     }
 }

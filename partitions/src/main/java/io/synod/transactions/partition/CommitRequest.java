@@ -13,7 +13,7 @@ record CommitRequest(Stamp id, Stamp ticket, List<Stamp> seen, List<TxnPart> par
 {
     static CommitRequest read(final FieldReader in)
     {
-        return new CommitRequest(Stamp.read(in), Stamp.read(in), in.getAll(Stamp::read), in.getAll(TxnPart::read));
+        return new CommitRequest(Stamp.read(in), Stamp.read(in), in.readAll(Stamp::read), in.readAll(TxnPart::read));
     }
 
     /** Reads a request, and checks that this partition can coordinate it. */

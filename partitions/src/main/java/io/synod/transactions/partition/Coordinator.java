@@ -3,7 +3,7 @@ package io.synod.transactions.partition;
 
 import java.util.List;
 
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -128,7 +128,7 @@ final class Coordinator
     {
         final boolean isCommitted = ruling.verdict() == Verdict.OK;
         outcomes.put(txn.id, ruling);
-        final FieldWriter decision = Wire.begin(Wire.DECISION, txn.id).putBoolean(isCommitted);
+        final FieldWriter decision = Wire.begin(Wire.DECISION, txn.id).writeBoolean(isCommitted);
         txn.participants.forEach(partition -> siblings.send(partition, decision));
         participant.finish(txn, isCommitted);
     }

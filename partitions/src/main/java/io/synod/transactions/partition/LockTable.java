@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 
@@ -62,12 +62,12 @@ final class LockTable
 
     void write(final FieldWriter out)
     {
-        out.putAll(byId.values(), Prepared::write);
+        out.writeAll(byId.values(), Prepared::write);
     }
 
     void read(final FieldReader in)
     {
         byId.clear();
-        in.getAll(Prepared::read).forEach(this::add);
+        in.readAll(Prepared::read).forEach(this::add);
     }
 }

@@ -6,7 +6,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 
@@ -64,7 +64,7 @@ final class OutcomeTable
 
     void write(final FieldWriter out)
     {
-        out.putAll(byId.entrySet(), (entry, to) ->
+        out.writeAll(byId.entrySet(), (entry, to) ->
         {
             entry.getKey().write(to);
             entry.getValue().write(to);
@@ -74,7 +74,7 @@ final class OutcomeTable
     void read(final FieldReader in)
     {
         byId.clear();
-        in.getAll(from -> Map.entry(Stamp.read(from), Ruling.read(from)))
+        in.readAll(from -> Map.entry(Stamp.read(from), Ruling.read(from)))
             .forEach(entry -> byId.put(entry.getKey(), entry.getValue()));
     }
 }

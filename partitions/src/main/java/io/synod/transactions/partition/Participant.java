@@ -2,7 +2,7 @@
 package io.synod.transactions.partition;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -122,11 +122,11 @@ final class Participant
 
     void write(final FieldWriter out)
     {
-        out.putLong(fullUntilNs);
+        out.writeLong(fullUntilNs);
     }
 
     void read(final FieldReader in)
     {
-        fullUntilNs = in.getLong();
+        fullUntilNs = in.readLong();
     }
 }

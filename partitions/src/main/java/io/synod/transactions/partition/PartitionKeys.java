@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.ReadMark;
@@ -163,15 +163,15 @@ final class PartitionKeys
 
     void write(final FieldWriter out)
     {
-        out.putAll(Stream.ofNullable(span).toList(), Span::write).putInt(next).putLong(lastDeletion)
-            .putLong(restoredAt);
+        out.writeAll(Stream.ofNullable(span).toList(), Span::write).writeInt(next).writeLong(lastDeletion)
+            .writeLong(restoredAt);
     }
 
     void read(final FieldReader in)
     {
-        span = in.getAll(Span::read).stream().findFirst().orElse(null);
-        next = in.getInt();
-        lastDeletion = in.getLong();
-        restoredAt = in.getLong();
+        span = in.readAll(Span::read).stream().findFirst().orElse(null);
+        next = in.readInt();
+        lastDeletion = in.readLong();
+        restoredAt = in.readLong();
     }
 }

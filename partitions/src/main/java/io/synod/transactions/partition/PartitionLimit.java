@@ -131,7 +131,7 @@ final class PartitionLimit extends ShareLimit
     private static DirectBuffer forbidden(final String why, final Consumer<String> refusals)
     {
         refusals.accept(why);
-        return new UnsafeBuffer(Wire.begin(Wire.FORBIDDEN).putText(why).toBytes());
+        return new UnsafeBuffer(Wire.begin(Wire.FORBIDDEN).writeText(why).toBytes());
     }
 
     @Override

@@ -12,11 +12,11 @@ import org.agrona.DirectBuffer;
 import io.synod.StateLimit;
 import io.synod.messaging.MessagingMachine;
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.messaging.codec.MalformedException;
 import io.synod.messaging.codec.PrefixedSnapshot;
 import io.synod.store.Store;
 import io.synod.store.StoreMachine;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.ReadPoint;
@@ -117,11 +117,11 @@ final class PartitionMachine implements MessagingMachine
         try
         {
             final FieldReader in = new FieldReader(command.buffer(), command.offset(), command.length());
-            run(in.getByte(), in, command.length(), timeNs);
+            run(in.readByte(), in, command.length(), timeNs);
         }
         catch (final MalformedException ex)
         {
-            begin(Verdict.MALFORMED, timeNs).putText(ex.getMessage());
+            begin(Verdict.MALFORMED, timeNs).writeText(ex.getMessage());
         }
         reply.reply(out.buffer(), 0, out.length());
         endStep(hadLocks, timeNs);
@@ -139,7 +139,7 @@ final class PartitionMachine implements MessagingMachine
             {
                 final Stamp ticket = Stamp.read(in);
                 claims.put(ticket, Footprint.read(in), timeNs);
-                begin(queries.turn(ticket, timeNs), timeNs).putLong(claims.lastTicketNs());
+                begin(queries.turn(ticket, timeNs), timeNs).writeLong(claims.lastTicketNs());
             }
             case Wire.UNCLAIM ->
             {
@@ -148,7 +148,7 @@ final class PartitionMachine implements MessagingMachine
             }
             case Wire.SPLIT ->
             {
-                final byte[] key = in.getBytes();
+                final byte[] key = in.readBytes();
                 final int target = Wire.readPartition(in);
                 FieldReader.require(siblings.canReach(target), "the target of a split is not another partition");
                 FieldReader.require(key.length <= Store.MAX_KEY_LENGTH, "the key of a split is too long");
@@ -166,8 +166,8 @@ final class PartitionMachine implements MessagingMachine
     private void refuse(final int kind, final FieldReader in, final long timeNs)
     {
         FieldReader.require(kind == Wire.FORBIDDEN, "the request is not known to this release");
-        final String why = in.getText();
-        begin(Verdict.FORBIDDEN, timeNs).putText(why);
+        final String why = in.readText();
+        begin(Verdict.FORBIDDEN, timeNs).writeText(why);
     }
 
     private FieldWriter begin(final Verdict verdict, final long timeNs)
@@ -178,7 +178,7 @@ final class PartitionMachine implements MessagingMachine
     private FieldWriter begin(final Ruling ruling, final long timeNs)
     {
         ruling.write(out.clear());
-        return out.putLong(timeNs);
+        return out.writeLong(timeNs);
     }
 
     @Override
@@ -192,13 +192,13 @@ final class PartitionMachine implements MessagingMachine
         final boolean hadLocks = !locks.isEmpty();
         claims.expire(timeNs);
         final FieldReader in = new FieldReader(message);
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         switch (kind)
         {
             case Wire.PREPARE ->
                 participant.onPrepare(new Prepared(Stamp.read(in), Stamp.read(in), from, timeNs, TxnPart.read(in)));
             case Wire.VOTE -> coordinator.onVote(from, Stamp.read(in), Verdict.read(in));
-            case Wire.DECISION -> participant.onDecision(from, Stamp.read(in), in.getBoolean());
+            case Wire.DECISION -> participant.onDecision(from, Stamp.read(in), in.readBoolean());
             case Wire.RECOVER -> recover(RecoveryOrder.read(in));
             default -> splitter.onMessage(from, kind, in);
         }
@@ -279,7 +279,7 @@ final class PartitionMachine implements MessagingMachine
             return false;
         }
         final FieldReader in = new FieldReader(command.buffer(), command.offset(), command.length());
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         return kind == Wire.CLAIM || kind == Wire.UNCLAIM ||
             kind == Wire.COMMIT && CommitRequest.read(in, siblings).own().isShort();
     }
@@ -294,7 +294,7 @@ final class PartitionMachine implements MessagingMachine
     public boolean isShortMessage(final byte[] message)
     {
         final FieldReader in = new FieldReader(message);
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         if (kind == Wire.PREPARE)
         {
             Stamp.read(in);
@@ -320,7 +320,7 @@ final class PartitionMachine implements MessagingMachine
         }
         catch (final MalformedException ex)
         {
-            begin(Verdict.MALFORMED, query.timeNs()).putText(ex.getMessage());
+            begin(Verdict.MALFORMED, query.timeNs()).writeText(ex.getMessage());
         }
         if (Verdict.read(new FieldReader(out.buffer(), 0, 1)) != Verdict.PENDING || !query.waitForChange())
         {
@@ -330,7 +330,7 @@ final class PartitionMachine implements MessagingMachine
 
     private void answer(final FieldReader in, final long sequence, final long timeNs)
     {
-        final int kind = in.getByte();
+        final int kind = in.readByte();
         if (kind == Wire.PROGRESS || kind == Wire.READ_AT)
         {
             limit.onSnapshotRead();
@@ -340,7 +340,7 @@ final class PartitionMachine implements MessagingMachine
             case Wire.READ, Wire.READ_BACK, Wire.READ_AT ->
             {
                 final PartitionQueries.Page page = new PartitionQueries.Page(
-                    Span.read(in), in.getInt(), kind == Wire.READ_AT ? in.getBoolean() : kind == Wire.READ_BACK);
+                    Span.read(in), in.readInt(), kind == Wire.READ_AT ? in.readBoolean() : kind == Wire.READ_BACK);
                 final Verdict verdict =
                     kind == Wire.READ_AT ? queries.readAt(page, ReadPoint.read(in)) : queries.read(page);
                 begin(verdict, timeNs);
@@ -349,11 +349,11 @@ final class PartitionMachine implements MessagingMachine
                     page.write(out);
                 }
             }
-            case Wire.CHECK -> begin(queries.check(in.getBoolean(), TxnPart.read(in)), timeNs);
+            case Wire.CHECK -> begin(queries.check(in.readBoolean(), TxnPart.read(in)), timeNs);
             case Wire.OUTCOME -> begin(coordinator.outcomeOf(Stamp.read(in)), timeNs);
             case Wire.TURN -> begin(queries.turn(Stamp.read(in), timeNs), timeNs);
             case Wire.DESCRIBE -> queries.describe(splitter, timeNs).write(begin(Verdict.OK, timeNs));
-            case Wire.PROGRESS -> writeProgress(in.getLong(), sequence, timeNs);
+            case Wire.PROGRESS -> writeProgress(in.readLong(), sequence, timeNs);
             default -> refuse(kind, in, timeNs);
         }
     }
@@ -384,7 +384,7 @@ final class PartitionMachine implements MessagingMachine
     @Override
     public Snapshot snapshot()
     {
-        final FieldWriter own = new FieldWriter().putByte(FORMAT);
+        final FieldWriter own = new FieldWriter().writeByte(FORMAT);
         keys.write(own);
         locks.write(own);
         claims.write(own);
@@ -398,7 +398,7 @@ final class PartitionMachine implements MessagingMachine
     public void restore(final InputStream in) throws IOException
     {
         final FieldReader own = FieldReader.readFrom(in);
-        if (own.getByte() != FORMAT)
+        if (own.readByte() != FORMAT)
         {
             throw new IOException("the snapshot of the partition is from a newer release: start that release");
         }

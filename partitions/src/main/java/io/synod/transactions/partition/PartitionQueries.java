@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.KeyValue;
 import io.synod.store.engine.Version;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.ReadMark;
@@ -79,8 +79,8 @@ final class PartitionQueries
         void write(final FieldWriter out)
         {
             mark.write(out);
-            out.putAll(found, (each, to) -> to.putBytes(each.keyBytes()).putBytes(each.value())
-                .putLong(each.revision()).putLong(each.created()).putLong(each.version()));
+            out.writeAll(found, (each, to) -> to.writeBytes(each.keyBytes()).writeBytes(each.value())
+                .writeLong(each.revision()).writeLong(each.created()).writeLong(each.version()));
         }
     }
 

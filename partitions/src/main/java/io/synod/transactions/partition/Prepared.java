@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -49,15 +49,17 @@ final class Prepared
     {
         id.write(out);
         ticket.write(out);
-        part.write(out.putInt(coordinator).putLong(sinceNs));
-        out.putAll(participants, (number, to) -> to.putInt(number)).putAll(awaited, (number, to) -> to.putInt(number));
+        part.write(out.writeInt(coordinator).writeLong(sinceNs));
+        out.writeAll(participants, (number, to) -> to.writeInt(number))
+            .writeAll(awaited, (number, to) -> to.writeInt(number));
     }
 
     static Prepared read(final FieldReader in)
     {
-        final Prepared txn = new Prepared(Stamp.read(in), Stamp.read(in), in.getInt(), in.getLong(), TxnPart.read(in));
-        txn.participants.addAll(in.getAll(FieldReader::getInt));
-        txn.awaited.addAll(in.getAll(FieldReader::getInt));
+        final Prepared txn =
+            new Prepared(Stamp.read(in), Stamp.read(in), in.readInt(), in.readLong(), TxnPart.read(in));
+        txn.participants.addAll(in.readAll(FieldReader::readInt));
+        txn.awaited.addAll(in.readAll(FieldReader::readInt));
         return txn;
     }
 }

@@ -20,13 +20,13 @@ record RecoveryOrder(List<Stamp> committed, Span span, int next)
 {
     byte[] toBytes()
     {
-        return Wire.begin(Wire.RECOVER).putAll(committed, Stamp::write)
-            .putAll(Stream.ofNullable(span).toList(), Span::write).putInt(next).toBytes();
+        return Wire.begin(Wire.RECOVER).writeAll(committed, Stamp::write)
+            .writeAll(Stream.ofNullable(span).toList(), Span::write).writeInt(next).toBytes();
     }
 
     static RecoveryOrder read(final FieldReader in)
     {
         return new RecoveryOrder(
-            in.getAll(Stamp::read), in.getAll(Span::read).stream().findFirst().orElse(null), in.getInt());
+            in.readAll(Stamp::read), in.readAll(Span::read).stream().findFirst().orElse(null), in.readInt());
     }
 }

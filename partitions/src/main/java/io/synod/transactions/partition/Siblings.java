@@ -6,7 +6,7 @@ import java.util.Map;
 
 import io.synod.NamedLogs;
 import io.synod.messaging.MessageOutbox;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Wire;
 
 /** The partitions of one store, by number, and the outbox to them. */

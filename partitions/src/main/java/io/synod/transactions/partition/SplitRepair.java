@@ -91,7 +91,7 @@ final class SplitRepair
         for (final byte[] message : link == null ? List.<byte[]>of() : link.missed())
         {
             final FieldReader in = new FieldReader(message);
-            final int kind = in.getByte();
+            final int kind = in.readByte();
             if (kind == Wire.KEYS || kind == Wire.HAND_OVER)
             {
                 // The heir may have lost the offer too, and ignores a second one.
@@ -100,8 +100,8 @@ final class SplitRepair
             }
             if (kind == Wire.HAND_OVER)
             {
-                in.getLong();
-                heir.own(Span.read(in), in.getInt());
+                in.readLong();
+                heir.own(Span.read(in), in.readInt());
             }
         }
         final boolean isWhole = link != null && link.unreadable() == 0;

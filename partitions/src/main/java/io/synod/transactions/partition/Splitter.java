@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.Span;
@@ -102,11 +102,11 @@ final class Splitter
         {
             final boolean isAccepted = isUnused();
             source = isAccepted ? from : source;
-            siblings.send(from, Wire.begin(Wire.OFFER_REPLY).putBoolean(isAccepted));
+            siblings.send(from, Wire.begin(Wire.OFFER_REPLY).writeBoolean(isAccepted));
         }
         else if (from == target && kind == Wire.OFFER_REPLY && phase == OFFERED)
         {
-            phase = in.getBoolean() ? DRAINING : NONE;
+            phase = in.readBoolean() ? DRAINING : NONE;
             target = phase == NONE ? Wire.NOBODY : target;
             onUnlocked();
         }
@@ -122,16 +122,16 @@ final class Splitter
 
     private void receive(final int kind, final FieldReader in)
     {
-        keys.skipPast(in.getLong());
+        keys.skipPast(in.readLong());
         if (kind == Wire.KEYS)
         {
-            keys.apply(in.getAll(KeyWrite::read));
+            keys.apply(in.readAll(KeyWrite::read));
             siblings.send(source, Wire.begin(Wire.MORE));
         }
         else
         {
             keys.span = Span.read(in);
-            keys.next = in.getInt();
+            keys.next = in.readInt();
         }
     }
 
@@ -160,7 +160,8 @@ final class Splitter
             length[0] += write.length();
             return chunk.add(write);
         });
-        siblings.send(target, Wire.begin(Wire.KEYS).putLong(keys.keyspace.revision()).putAll(chunk, KeyWrite::write));
+        siblings.send(
+            target, Wire.begin(Wire.KEYS).writeLong(keys.keyspace.revision()).writeAll(chunk, KeyWrite::write));
         if (isLast)
         {
             handOver();
@@ -169,9 +170,9 @@ final class Splitter
 
     private void handOver()
     {
-        final FieldWriter out = Wire.begin(Wire.HAND_OVER).putLong(keys.keyspace.revision());
+        final FieldWriter out = Wire.begin(Wire.HAND_OVER).writeLong(keys.keyspace.revision());
         new Span(splitKey, keys.span.limit()).write(out);
-        siblings.send(target, out.putInt(keys.next));
+        siblings.send(target, out.writeInt(keys.next));
         keys.span = new Span(keys.span.from(), splitKey);
         keys.next = target;
         phase = NONE;
@@ -221,18 +222,19 @@ final class Splitter
 
     void write(final FieldWriter out)
     {
-        out.putByte(phase).putInt(target).putLong(offeredNs).putBytes(splitKey).putBytes(cursor).putInt(source)
-            .putBoolean(isSweeping);
+        out.writeByte(phase).writeInt(target).writeLong(offeredNs).writeBytes(splitKey).writeBytes(cursor)
+            .writeInt(source)
+            .writeBoolean(isSweeping);
     }
 
     void read(final FieldReader in)
     {
-        phase = in.getByte();
-        target = in.getInt();
-        offeredNs = in.getLong();
-        splitKey = in.getBytesOrNull();
-        cursor = in.getBytesOrNull();
-        source = in.getInt();
-        isSweeping = in.getBoolean();
+        phase = in.readByte();
+        target = in.readInt();
+        offeredNs = in.readLong();
+        splitKey = in.readBytesOrNull();
+        cursor = in.readBytesOrNull();
+        source = in.readInt();
+        isSweeping = in.readBoolean();
     }
 }

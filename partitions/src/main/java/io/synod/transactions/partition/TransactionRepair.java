@@ -88,7 +88,7 @@ final class TransactionRepair
         for (final byte[] message : link.missed())
         {
             final FieldReader in = new FieldReader(message);
-            if (in.getByte() == Wire.PREPARE)
+            if (in.readByte() == Wire.PREPARE)
             {
                 final Evidence evidence = evidenceOf(Stamp.read(in), sender);
                 Stamp.read(in);
@@ -126,10 +126,10 @@ final class TransactionRepair
     private static void ifCommit(final byte[] message, final Consumer<Stamp> action)
     {
         final FieldReader in = new FieldReader(message);
-        if (in.getByte() == Wire.DECISION)
+        if (in.readByte() == Wire.DECISION)
         {
             final Stamp id = Stamp.read(in);
-            if (in.getBoolean())
+            if (in.readBoolean())
             {
                 action.accept(id);
             }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * What a partition reports about itself.
@@ -26,26 +26,26 @@ public record Description(
         private void write(final FieldWriter out)
         {
             id.write(out);
-            out.putInt(coordinator).putLong(ageNs).putAll(awaited, (partition, to) -> to.putInt(partition));
+            out.writeInt(coordinator).writeLong(ageNs).writeAll(awaited, (partition, to) -> to.writeInt(partition));
         }
 
         private static Open read(final FieldReader in)
         {
-            return new Open(Stamp.read(in), in.getInt(), in.getLong(), in.getAll(FieldReader::getInt));
+            return new Open(Stamp.read(in), in.readInt(), in.readLong(), in.readAll(FieldReader::readInt));
         }
     }
 
     public void write(final FieldWriter out)
     {
-        out.putAll(Stream.ofNullable(span).toList(), Span::write)
-            .putInt(next).putInt(splitTarget).putLong(keys).putLong(bytes).putAll(open, Open::write)
-            .putBoolean(isUnused).putBoolean(isMoving);
+        out.writeAll(Stream.ofNullable(span).toList(), Span::write)
+            .writeInt(next).writeInt(splitTarget).writeLong(keys).writeLong(bytes).writeAll(open, Open::write)
+            .writeBoolean(isUnused).writeBoolean(isMoving);
     }
 
     public static Description read(final FieldReader in)
     {
-        return new Description(in.getAll(Span::read).stream().findFirst().orElse(null),
-            in.getInt(), in.getInt(), in.getLong(), in.getLong(), in.getAll(Open::read),
-            in.hasMore() && in.getBoolean(), in.hasMore() && in.getBoolean());
+        return new Description(in.readAll(Span::read).stream().findFirst().orElse(null),
+            in.readInt(), in.readInt(), in.readLong(), in.readLong(), in.readAll(Open::read),
+            in.hasMore() && in.readBoolean(), in.hasMore() && in.readBoolean());
     }
 }

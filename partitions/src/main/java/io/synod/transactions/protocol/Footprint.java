@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /** The keys that a transaction reads, writes and adds to. Each list is sorted, and its spans are disjoint. */
 public final class Footprint
@@ -152,14 +152,14 @@ public final class Footprint
     {
         if (!adds.isEmpty())
         {
-            out.putInt(Wire.EXTENDED).putAll(adds, Span::write);
+            out.writeInt(Wire.EXTENDED).writeAll(adds, Span::write);
         }
-        out.putAll(reads, Span::write).putAll(writes, Span::write);
+        out.writeAll(reads, Span::write).writeAll(writes, Span::write);
     }
 
     public static Footprint read(final FieldReader in)
     {
-        final List<Span> adds = in.skipInt(Wire.EXTENDED) ? in.getAll(Span::read) : List.of();
-        return new Footprint(in.getAll(Span::read), in.getAll(Span::read), adds);
+        final List<Span> adds = in.skipInt(Wire.EXTENDED) ? in.readAll(Span::read) : List.of();
+        return new Footprint(in.readAll(Span::read), in.readAll(Span::read), adds);
     }
 }

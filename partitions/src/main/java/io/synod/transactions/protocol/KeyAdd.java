@@ -4,8 +4,8 @@ package io.synod.transactions.protocol;
 import java.nio.charset.StandardCharsets;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.Store;
+import io.synod.support.FieldWriter;
 
 /** Adds to a key whose value is a decimal number. Sums wrap around, so adds can be applied in any order. */
 @SuppressWarnings("ArrayRecordComponent")
@@ -54,12 +54,12 @@ public record KeyAdd(byte[] key, long delta)
 
     public void write(final FieldWriter out)
     {
-        out.putBytes(key).putLong(delta);
+        out.writeBytes(key).writeLong(delta);
     }
 
     public static KeyAdd read(final FieldReader in)
     {
-        final KeyAdd add = new KeyAdd(in.getBytes(), in.getLong());
+        final KeyAdd add = new KeyAdd(in.readBytes(), in.readLong());
         FieldReader.require(add.key.length > 0 && add.key.length <= Store.MAX_KEY_LENGTH, "a key's length is bad");
         return add;
     }

@@ -2,8 +2,8 @@
 package io.synod.transactions.protocol;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.Store;
+import io.synod.support.FieldWriter;
 
 /** Sets a key, or deletes it if the value is null. */
 @SuppressWarnings("ArrayRecordComponent")
@@ -16,12 +16,12 @@ public record KeyWrite(byte[] key, byte[] value)
 
     public void write(final FieldWriter out)
     {
-        out.putBytes(key).putBytes(value);
+        out.writeBytes(key).writeBytes(value);
     }
 
     public static KeyWrite read(final FieldReader in)
     {
-        final KeyWrite write = new KeyWrite(in.getBytes(), in.getBytesOrNull());
+        final KeyWrite write = new KeyWrite(in.readBytes(), in.readBytesOrNull());
         FieldReader.require(write.key.length > 0 && write.key.length <= Store.MAX_KEY_LENGTH, "a key's length is bad");
         return write;
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * How far a partition is, and what has happened there to transactions that span several partitions.
@@ -55,14 +55,14 @@ public record Progress(Span span, int next, long restoredAt, long sequence, long
         private void write(final FieldWriter out)
         {
             id.write(out);
-            out.putInt(coordinator).putAll(participants, (partition, to) -> to.putInt(partition))
-                .putLong(preparedAt).putLong(revisionBefore).putLong(committedAt).putLong(revision);
+            out.writeInt(coordinator).writeAll(participants, (partition, to) -> to.writeInt(partition))
+                .writeLong(preparedAt).writeLong(revisionBefore).writeLong(committedAt).writeLong(revision);
         }
 
         private static Trace read(final FieldReader in)
         {
-            return new Trace(Stamp.read(in), in.getInt(), in.getAll(FieldReader::getInt),
-                in.getLong(), in.getLong(), in.getLong(), in.getLong());
+            return new Trace(Stamp.read(in), in.readInt(), in.readAll(FieldReader::readInt),
+                in.readLong(), in.readLong(), in.readLong(), in.readLong());
         }
     }
 
@@ -74,13 +74,14 @@ public record Progress(Span span, int next, long restoredAt, long sequence, long
 
     public void write(final FieldWriter out)
     {
-        out.putAll(Stream.ofNullable(span).toList(), Span::write)
-            .putInt(next).putLong(restoredAt).putLong(sequence).putLong(revision).putAll(traces, Trace::write);
+        out.writeAll(Stream.ofNullable(span).toList(), Span::write)
+            .writeInt(next).writeLong(restoredAt).writeLong(sequence).writeLong(revision)
+            .writeAll(traces, Trace::write);
     }
 
     public static Progress read(final FieldReader in)
     {
-        return new Progress(in.getAll(Span::read).stream().findFirst().orElse(null),
-            in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getAll(Trace::read));
+        return new Progress(in.readAll(Span::read).stream().findFirst().orElse(null),
+            in.readInt(), in.readLong(), in.readLong(), in.readLong(), in.readAll(Trace::read));
     }
 }

@@ -2,7 +2,7 @@
 package io.synod.transactions.protocol;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * What a transaction has seen in a span. Any later put has a revision above {@code newest}, and a delete without a put
@@ -22,11 +22,11 @@ public record ReadMark(Span span, int count, long newest, long atRevision)
     public void write(final FieldWriter out)
     {
         span.write(out);
-        out.putInt(count).putLong(newest).putLong(atRevision);
+        out.writeInt(count).writeLong(newest).writeLong(atRevision);
     }
 
     public static ReadMark read(final FieldReader in)
     {
-        return new ReadMark(Span.read(in), in.getInt(), in.getLong(), in.getLong());
+        return new ReadMark(Span.read(in), in.readInt(), in.readLong(), in.readLong());
     }
 }

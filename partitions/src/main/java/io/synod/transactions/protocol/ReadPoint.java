@@ -4,7 +4,7 @@ package io.synod.transactions.protocol;
 import java.util.List;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * The state of one partition that a snapshot read sees.
@@ -18,14 +18,14 @@ public record ReadPoint(long restoredAt, long revision, List<Long> later)
     /** Distances keep the query short, even with a revision for each lock. */
     public void write(final FieldWriter out)
     {
-        out.putLong(restoredAt).putLong(revision)
-            .putAll(later, (each, to) -> to.putInt(Math.toIntExact(each - revision)));
+        out.writeLong(restoredAt).writeLong(revision)
+            .writeAll(later, (each, to) -> to.writeInt(Math.toIntExact(each - revision)));
     }
 
     public static ReadPoint read(final FieldReader in)
     {
-        final long restoredAt = in.getLong();
-        final long revision = in.getLong();
-        return new ReadPoint(restoredAt, revision, in.getAll(from -> revision + from.getInt()));
+        final long restoredAt = in.readLong();
+        final long revision = in.readLong();
+        return new ReadPoint(restoredAt, revision, in.readAll(from -> revision + from.readInt()));
     }
 }

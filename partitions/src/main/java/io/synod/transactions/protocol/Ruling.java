@@ -2,7 +2,7 @@
 package io.synod.transactions.protocol;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /** A verdict, and the partition that it comes from or is about. */
 public record Ruling(Verdict verdict, int partition)
@@ -10,11 +10,11 @@ public record Ruling(Verdict verdict, int partition)
     public void write(final FieldWriter out)
     {
         verdict.write(out);
-        out.putInt(partition);
+        out.writeInt(partition);
     }
 
     public static Ruling read(final FieldReader in)
     {
-        return new Ruling(Verdict.read(in), in.getInt());
+        return new Ruling(Verdict.read(in), in.readInt());
     }
 }

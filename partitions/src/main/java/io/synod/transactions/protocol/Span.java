@@ -4,7 +4,7 @@ package io.synod.transactions.protocol;
 import java.util.Arrays;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /** The keys from {@code from}, inclusive, to {@code limit}, exclusive. A null limit is no limit. */
 @SuppressWarnings("ArrayRecordComponent")
@@ -75,12 +75,12 @@ public record Span(byte[] from, byte[] limit)
 
     public void write(final FieldWriter out)
     {
-        out.putBytes(from).putBytes(limit);
+        out.writeBytes(from).writeBytes(limit);
     }
 
     public static Span read(final FieldReader in)
     {
-        final Span span = new Span(in.getBytes(), in.getBytesOrNull());
+        final Span span = new Span(in.readBytes(), in.readBytesOrNull());
         FieldReader.require(isBelow(span.from, span.limit), "a range of keys is empty");
         return span;
     }

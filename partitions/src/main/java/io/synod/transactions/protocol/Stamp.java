@@ -2,7 +2,7 @@
 package io.synod.transactions.protocol;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * Identifies one attempt to commit, or is a transaction's ticket: of two claims, the one with the lower ticket goes
@@ -26,12 +26,12 @@ public record Stamp(long bornNs, long client, long number) implements Comparable
 
     public void write(final FieldWriter out)
     {
-        out.putLong(bornNs).putLong(client).putLong(number);
+        out.writeLong(bornNs).writeLong(client).writeLong(number);
     }
 
     public static Stamp read(final FieldReader in)
     {
-        return new Stamp(in.getLong(), in.getLong(), in.getLong());
+        return new Stamp(in.readLong(), in.readLong(), in.readLong());
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * What a transaction has read from one partition, and what it changes there. Without range deletes and adds, it has
@@ -78,24 +78,24 @@ public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes
 
     public void write(final FieldWriter out)
     {
-        out.putInt(partition).putAll(reads, ReadMark::write);
+        out.writeInt(partition).writeAll(reads, ReadMark::write);
         if (isExtended())
         {
-            out.putInt(Wire.EXTENDED).putAll(clears, Span::write).putAll(adds, KeyAdd::write);
+            out.writeInt(Wire.EXTENDED).writeAll(clears, Span::write).writeAll(adds, KeyAdd::write);
         }
-        out.putAll(writes, KeyWrite::write);
+        out.writeAll(writes, KeyWrite::write);
     }
 
     public static TxnPart read(final FieldReader in)
     {
         final int partition = Wire.readPartition(in);
-        final List<ReadMark> reads = in.getAll(ReadMark::read);
+        final List<ReadMark> reads = in.readAll(ReadMark::read);
         if (!in.skipInt(Wire.EXTENDED))
         {
-            return new TxnPart(partition, reads, in.getAll(KeyWrite::read));
+            return new TxnPart(partition, reads, in.readAll(KeyWrite::read));
         }
-        final List<Span> clears = in.getAll(Span::read);
-        final List<KeyAdd> adds = in.getAll(KeyAdd::read);
-        return new TxnPart(partition, reads, in.getAll(KeyWrite::read), clears, adds);
+        final List<Span> clears = in.readAll(Span::read);
+        final List<KeyAdd> adds = in.readAll(KeyAdd::read);
+        return new TxnPart(partition, reads, in.readAll(KeyWrite::read), clears, adds);
     }
 }

@@ -4,7 +4,7 @@ package io.synod.transactions.protocol;
 import java.util.List;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /** The first field of every reply, and a participant's vote. The ordinals are on the wire and in snapshots. */
 public enum Verdict
@@ -51,11 +51,11 @@ public enum Verdict
     @SuppressWarnings("EnumOrdinal")
     public void write(final FieldWriter out)
     {
-        out.putByte(ordinal());
+        out.writeByte(ordinal());
     }
 
     public static Verdict read(final FieldReader in)
     {
-        return in.getOneOf(ALL);
+        return in.readOneOf(ALL);
     }
 }

@@ -4,7 +4,7 @@ package io.synod.transactions.protocol;
 import java.util.regex.Pattern;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /**
  * The kinds of request and message, each followed by the fields named here. The kinds of request do not overlap with
@@ -86,7 +86,7 @@ public final class Wire
 
     public static FieldWriter begin(final int kind)
     {
-        return new FieldWriter().putByte(kind);
+        return new FieldWriter().writeByte(kind);
     }
 
     public static FieldWriter begin(final int kind, final Stamp stamp)
@@ -98,7 +98,7 @@ public final class Wire
 
     public static int readPartition(final FieldReader in)
     {
-        final int partition = in.getInt();
+        final int partition = in.readInt();
         FieldReader.require(partition >= 0 && partition < MAX_PARTITIONS, "a partition's number is out of range");
         return partition;
     }

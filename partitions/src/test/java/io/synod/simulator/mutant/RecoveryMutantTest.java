@@ -31,7 +31,7 @@ final class RecoveryMutantTest
             "evidenceOf(id, sender).applied.add(target)", "{}"),
         Mutant.of("A transaction whose decision survived is aborted", RULE, TRANSACTIONS,
             "store.get(partition).committed.add(id)", "{}"),
-        Mutant.of("An abort is taken for a commit", RULE, TRANSACTIONS, "if (in.getBoolean())", "if (id != null)"),
+        Mutant.of("An abort is taken for a commit", RULE, TRANSACTIONS, "if (in.readBoolean())", "if (id != null)"),
         Mutant.of("Prepared transactions keep their locks", RULE, TRANSACTIONS, "partition.needsOrder = true;", ""),
         Mutant.of("A transaction that is applied in part is not listed", RULE, TRANSACTIONS,
             "if (!lacking.isEmpty())", "if (lacking == null)"),

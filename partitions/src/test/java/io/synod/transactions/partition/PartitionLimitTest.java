@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.store.engine.Keyspace;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Wire;
@@ -29,7 +29,7 @@ final class PartitionLimitTest
         final Stamp stamp = new Stamp(1, 2, 3);
         final FieldWriter out = Wire.begin(Wire.COMMIT, stamp);
         stamp.write(out);
-        return out.putAll(List.of(stamp), Stamp::write).putAll(
+        return out.writeAll(List.of(stamp), Stamp::write).writeAll(
             IntStream.of(partitions).mapToObj(each -> new TxnPart(each, List.of(), List.of())).toList(),
             TxnPart::write);
     }

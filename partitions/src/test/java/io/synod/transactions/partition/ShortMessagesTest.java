@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import io.synod.MachineKind;
 import io.synod.messaging.Messaging;
 import io.synod.messaging.MessagingMachine;
-import io.synod.messaging.codec.FieldWriter;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
+import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -69,8 +69,8 @@ class ShortMessagesTest
         final PartitionMachine machine = machines.get(0);
         assertTrue(machine.isShortMessage(prepare(small, 2)));
         assertFalse(machine.isShortMessage(prepare(large, 100)));
-        assertTrue(machine.isShortMessage(Wire.begin(Wire.DECISION, small).putBoolean(true).toBytes()));
-        assertFalse(machine.isShortMessage(Wire.begin(Wire.DECISION, large).putBoolean(true).toBytes()));
+        assertTrue(machine.isShortMessage(Wire.begin(Wire.DECISION, small).writeBoolean(true).toBytes()));
+        assertFalse(machine.isShortMessage(Wire.begin(Wire.DECISION, large).writeBoolean(true).toBytes()));
         assertFalse(machine.isShortMessage(Wire.begin(Wire.MORE).toBytes()));
     }
 }

@@ -71,8 +71,8 @@ class TransactionMutantTest
             " && locks.blockerOf(Footprint.writing(new Span(splitKey, null))) == null", ""),
         Mutant.of("A partition commits keys that it has given away", SPLITS, KEYS,
             "span != null && part.isWithin(span)", "span != null"),
-        Mutant.of("A new partition starts its own revisions", SPLITS, SPLITTER, "keys.skipPast(in.getLong());",
-            "in.getLong();"));
+        Mutant.of("A new partition starts its own revisions", SPLITS, SPLITTER, "keys.skipPast(in.readLong());",
+            "in.readLong();"));
 
     private final MutantRunner runner = new MutantRunner(TransactionSeeds.class, PartitionedStore.class, Store.class);
 

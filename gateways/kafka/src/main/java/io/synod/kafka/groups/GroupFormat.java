@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.synod.messaging.codec.FieldReader;
-import io.synod.messaging.codec.FieldWriter;
+import io.synod.support.FieldWriter;
 
 /** The stored form of a group. Later releases may append fields, which this one ignores. */
 final class GroupFormat
@@ -20,54 +20,54 @@ final class GroupFormat
     static byte[] encode(final Group group)
     {
         final Group.Generation generation = group.generation();
-        return new FieldWriter().putByte(FORMAT).putText(group.id)
-            .putAll(group.topics(), GroupFormat::writeText).putAll(group.roster.all(), GroupFormat::write)
-            .putByte(group.state().ordinal()).putText(group.protocolType())
-            .putInt(generation.number()).putText(generation.protocol()).putText(generation.leader()).toBytes();
+        return new FieldWriter().writeByte(FORMAT).writeText(group.id)
+            .writeAll(group.topics(), GroupFormat::writeText).writeAll(group.roster.all(), GroupFormat::write)
+            .writeByte(group.state().ordinal()).writeText(group.protocolType())
+            .writeInt(generation.number()).writeText(generation.protocol()).writeText(generation.leader()).toBytes();
     }
 
     private static void writeText(final String text, final FieldWriter out)
     {
-        out.putText(text);
+        out.writeText(text);
     }
 
     private static void write(final Member member, final FieldWriter out)
     {
         final Profile profile = member.profile();
-        out.putText(member.id).putAll(profile.protocols().entrySet(),
-            (protocol, to) -> to.putText(protocol.getKey()).putBytes(protocol.getValue()));
-        out.putBoolean(profile.instanceId() != null);
+        out.writeText(member.id).writeAll(profile.protocols().entrySet(),
+            (protocol, to) -> to.writeText(protocol.getKey()).writeBytes(protocol.getValue()));
+        out.writeBoolean(profile.instanceId() != null);
         if (profile.instanceId() != null)
         {
-            out.putText(profile.instanceId());
+            out.writeText(profile.instanceId());
         }
-        out.putText(profile.clientId()).putText(profile.host()).putInt(profile.sessionTimeoutMs())
-            .putInt(profile.rebalanceTimeoutMs()).putAll(profile.topics(), GroupFormat::writeText)
-            .putBytes(member.assignment);
+        out.writeText(profile.clientId()).writeText(profile.host()).writeInt(profile.sessionTimeoutMs())
+            .writeInt(profile.rebalanceTimeoutMs()).writeAll(profile.topics(), GroupFormat::writeText)
+            .writeBytes(member.assignment);
     }
 
     /** The sessions of the members begin again. */
     static Group decode(final byte[] bytes, final long nowNs)
     {
         final FieldReader in = new FieldReader(bytes);
-        FieldReader.require(in.getByte() == FORMAT, "a later release has stored this Kafka group: upgrade the member");
-        final Group group = new Group(in.getText());
-        in.getAll(FieldReader::getText).forEach(group::addTopic);
-        in.getAll(from -> readMember(from, nowNs)).forEach(group.roster::add);
-        group.restore(in.getOneOf(List.of(Group.State.values())), in.getText(),
-            new Group.Generation(in.getInt(), in.getText(), in.getText()), nowNs);
+        FieldReader.require(in.readByte() == FORMAT, "a later release has stored this Kafka group: upgrade the member");
+        final Group group = new Group(in.readText());
+        in.readAll(FieldReader::readText).forEach(group::addTopic);
+        in.readAll(from -> readMember(from, nowNs)).forEach(group.roster::add);
+        group.restore(in.readOneOf(List.of(Group.State.values())), in.readText(),
+            new Group.Generation(in.readInt(), in.readText(), in.readText()), nowNs);
         return group;
     }
 
     private static Member readMember(final FieldReader in, final long nowNs)
     {
-        final String id = in.getText();
+        final String id = in.readText();
         final Map<String, byte[]> protocols = new LinkedHashMap<>();
-        in.getAll(from -> Map.entry(from.getText(), from.getBytes()))
+        in.readAll(from -> Map.entry(from.readText(), from.readBytes()))
             .forEach(protocol -> protocols.put(protocol.getKey(), protocol.getValue()));
-        final Member member = new Member(id, new Profile(in.getBoolean() ? in.getText() : null, in.getText(),
-            in.getText(), in.getInt(), in.getInt(), protocols, in.getAll(FieldReader::getText)), nowNs);
-        member.assignment = in.getBytes();
+        final Member member = new Member(id, new Profile(in.readBoolean() ? in.readText() : null, in.readText(),
+            in.readText(), in.readInt(), in.readInt(), protocols, in.readAll(FieldReader::readText)), nowNs);
+        member.assignment = in.readBytes();
         return member;
     }
 }

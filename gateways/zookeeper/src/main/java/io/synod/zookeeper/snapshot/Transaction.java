@@ -67,7 +67,7 @@ final class Transaction
             case DELETE, DELETE_CONTAINER -> tree.remove(in.readText(), zxid);
             case SET_DATA, RECONFIG -> setData(in, tree);
             case SET_ACL -> setAcl(in, tree);
-            case MULTI -> applyAll(in.readList(from -> new Part(from.readInt(), from.readBytes())), tree);
+            case MULTI -> applyAll(in.readList(from -> new Part(from.readInt(), from.readBytesOrNull())), tree);
             case OPEN_SESSION -> tree.openSession(session);
             case CLOSE_SESSION -> tree.closeSession(session, zxid);
             case CHECK, ERROR ->
@@ -90,7 +90,7 @@ final class Transaction
     {
         final String path = in.readText();
         final Node node = new Node();
-        node.data = in.readBytes();
+        node.data = in.readBytesOrNull();
         node.acl = in.readAcl();
         final boolean isEphemeral = (kind == CREATE || kind == CREATE_2) && in.readBoolean();
         final int creations = in.readInt();
@@ -115,7 +115,7 @@ final class Transaction
         final Node node = tree.find(in.readText());
         if (node != null)
         {
-            node.data = in.readBytes();
+            node.data = in.readBytesOrNull();
             node.version = in.readInt();
             node.mzxid = zxid;
             node.mtime = timeMs;
