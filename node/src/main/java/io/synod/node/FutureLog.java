@@ -18,6 +18,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.annotation.Internal;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.futures.Outcome;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
 import io.synod.transport.keys.Party.Right;
@@ -121,21 +122,21 @@ public abstract class FutureLog implements OrderedLog
     public CompletableFuture<Long> append(final byte[] command) throws InterruptedException
     {
         require(Right.APPEND);
-        return futures().append(command);
+        return futures().commands().add(command, Outcome.SEQUENCE);
     }
 
     @Override
     public CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
     {
         require(Right.APPEND);
-        return futures().appendAll(commands);
+        return futures().appendAll(LogFutures.NO_NUMBER, commands);
     }
 
     @Override
     public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
     {
         require(Right.APPEND);
-        return futures().appendAllAsync(commands);
+        return futures().appendAllAsync(LogFutures.NO_NUMBER, commands);
     }
 
     @Override
@@ -148,14 +149,14 @@ public abstract class FutureLog implements OrderedLog
     public CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
     {
         require(Right.APPEND);
-        return futures().submit(command);
+        return futures().commands().add(command, Outcome.ANSWER);
     }
 
     @Override
     public CompletableFuture<Void> submitWithoutAnswer(final byte[] command) throws InterruptedException
     {
         require(Right.APPEND);
-        return futures().submitWithoutAnswer(command);
+        return futures().commands().add(command, Outcome.NOTHING);
     }
 
     @Override
@@ -163,7 +164,7 @@ public abstract class FutureLog implements OrderedLog
         throws InterruptedException
     {
         require(Right.READ);
-        return futures().query(query, consistency);
+        return futures().query(query, consistency, Outcome.ANSWER);
     }
 
     @Override
@@ -172,7 +173,7 @@ public abstract class FutureLog implements OrderedLog
         throws InterruptedException
     {
         require(Right.APPEND);
-        return futures().submit(command, next);
+        return futures().commands().add(command, new Outcome.Continued<>(next));
     }
 
     @Override
@@ -183,21 +184,21 @@ public abstract class FutureLog implements OrderedLog
         throws InterruptedException
     {
         require(Right.READ);
-        return futures().query(query, consistency, next);
+        return futures().query(query, consistency, new Outcome.Continued<>(next));
     }
 
     @Override
     public CompletableFuture<Long> appendAsync(final byte[] command)
     {
         require(Right.APPEND);
-        return futures().appendAsync(command);
+        return futures().commands().tryAdd(command, Outcome.SEQUENCE);
     }
 
     @Override
     public CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
         require(Right.APPEND);
-        return futures().submitAsync(command);
+        return futures().commands().tryAdd(command, Outcome.ANSWER);
     }
 
     @Override

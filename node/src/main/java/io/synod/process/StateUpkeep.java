@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionException;
 
 import io.synod.StateLimit;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.futures.Outcome;
 import io.synod.member.metrics.Alarms;
 import io.synod.transport.aeron.Daemon;
 import io.synod.transport.client.AlarmKind;
@@ -55,7 +56,7 @@ public final class StateUpkeep implements Runnable
     {
         try
         {
-            futures.submitWithoutAnswer(command).join();
+            futures.commands().add(command, Outcome.NOTHING).join();
         }
         catch (final InterruptedException | IllegalStateException | CompletionException ex)
         {

@@ -9,7 +9,6 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
-import io.synod.Consistency;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
@@ -19,8 +18,8 @@ final class FutureClient implements Agent, AutoCloseable
 {
     private final Supplier<RemoteClient> clients;
     /** Separate queues, because a query may wait for a later command, which must not be blocked by it. */
-    private final RequestQueue commands;
-    private final RequestQueue queries;
+    final RequestQueue commands;
+    final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
     /** Empty unless this is the client of log 0. */
     private final Guests guests = new Guests(this::wake);
@@ -42,8 +41,8 @@ final class FutureClient implements Agent, AutoCloseable
         final Callbacks callbacks)
     {
         this.clients = clients;
-        commands = new RequestQueue(callbacks, this::waitCause);
-        queries = new RequestQueue(callbacks, this::waitCause);
+        commands = new RequestQueue(callbacks, this::waitCause, this::wake);
+        queries = new RequestQueue(callbacks, this::waitCause, this::wake);
         polled = start.apply(this);
     }
 
@@ -87,43 +86,6 @@ final class FutureClient implements Agent, AutoCloseable
     boolean hasEnded()
     {
         return commands.hasFailed() || polled.hasFailed();
-    }
-
-    /** As {@link RequestQueue#add}. */
-    <T> CompletableFuture<T> add(final byte[] command, final Outcome<T> outcome) throws InterruptedException
-    {
-        return commands.add(command, null, outcome, polled);
-    }
-
-    /** As {@link RequestQueue#add}. */
-    <T> CompletableFuture<T> ask(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
-        throws InterruptedException
-    {
-        return queries.add(query, consistency, outcome, polled);
-    }
-
-    /** As {@link RequestQueue#add}. */
-    CompletableFuture<Long> add(final Commands appended) throws InterruptedException
-    {
-        return commands.add(appended, polled);
-    }
-
-    /** As {@link RequestQueue#tryAdd}. */
-    CompletableFuture<Long> tryAdd(final Commands appended)
-    {
-        return commands.tryAdd(appended, polled);
-    }
-
-    /** As {@link RequestQueue#tryAdd}. */
-    <T> CompletableFuture<T> tryAdd(final byte[] command, final Outcome<T> outcome)
-    {
-        return commands.tryAdd(command, null, outcome, polled);
-    }
-
-    /** As {@link RequestQueue#tryAdd}. */
-    CompletableFuture<byte[]> tryAsk(final byte[] query, final Consistency consistency)
-    {
-        return queries.tryAdd(query, consistency, Outcome.ANSWER, polled);
     }
 
     /** As {@link AdminQueue#add}. */

@@ -113,7 +113,12 @@ final class FutureProducer implements LogProducer
     public CompletableFuture<Long> append(final long number, final byte[] command) throws InterruptedException
     {
         final Commands commands = Commands.of(checked(number), command);
-        return isClosed ? closed() : futures.client().add(commands);
+        if (isClosed)
+        {
+            return closed();
+        }
+        final RequestQueue queue = futures.commands();
+        return queue.add(queue.newRequest(commands));
     }
 
     @Override

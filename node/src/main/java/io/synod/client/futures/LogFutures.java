@@ -4,8 +4,6 @@ package io.synod.client.futures;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -26,6 +24,9 @@ import io.synod.client.aeron.RemoteClient;
  */
 public final class LogFutures implements AutoCloseable
 {
+    /** Instead of a producer's number. */
+    public static final long NO_NUMBER = Commands.NO_NUMBER;
+
     /** Longest wait for running callbacks when the log is closed. */
     private static final long CALLBACKS_TIMEOUT_NS = 10_000_000_000L;
 
@@ -119,72 +120,23 @@ public final class LogFutures implements AutoCloseable
         return current;
     }
 
-    /**
-     * As {@link OrderedLog#append}.
-     *
-     * @param command must not be changed before the future is done.
-     * @return completed with the sequence.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
-     */
-    public CompletableFuture<Long> append(final byte[] command) throws InterruptedException
+    /** The queue for single commands. */
+    public RequestQueue commands()
     {
-        return client().add(command, Outcome.SEQUENCE);
-    }
-
-    /**
-     * As {@link OrderedLog#submit}.
-     *
-     * @param command must not be changed before the future is done.
-     * @return completed with the answer.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
-     */
-    public CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
-    {
-        return client().add(command, Outcome.ANSWER);
-    }
-
-    /** As {@link OrderedLog#submit(byte[], BiFunction)}. The command must not be changed before the future is done. */
-    public <T> CompletableFuture<T> submit(
-        final byte[] command, final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
-        throws InterruptedException
-    {
-        return client().add(command, new Outcome.Continued<>(next));
-    }
-
-    /**
-     * As {@link OrderedLog#submitWithoutAnswer}.
-     *
-     * @param command must not be changed before the future is done.
-     * @return done when the command is in the log.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
-     */
-    public CompletableFuture<Void> submitWithoutAnswer(final byte[] command) throws InterruptedException
-    {
-        return client().add(command, Outcome.NOTHING);
+        return client().commands;
     }
 
     /** As {@link OrderedLog#query(byte[], Consistency)}. */
-    public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
-        throws InterruptedException
-    {
-        return ask(query, consistency, Outcome.ANSWER);
-    }
-
-    /** As {@link OrderedLog#query(byte[], Consistency, BiFunction)}. */
-    public <T> CompletableFuture<T> query(
-        final byte[] query,
-        final Consistency consistency,
-        final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
-        throws InterruptedException
-    {
-        return ask(query, consistency, new Outcome.Continued<>(next));
-    }
-
-    private <T> CompletableFuture<T> ask(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
+    public <T> CompletableFuture<T> query(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
         throws InterruptedException
     {
         Objects.requireNonNull(consistency, "consistency must not be null");
-        return isTooLong(query) ? tooLong(query) : client().ask(query.clone(), consistency, outcome);
+        if (isTooLong(query))
+        {
+            return tooLong(query);
+        }
+        final RequestQueue queue = client().queries;
+        return queue.add(queue.newRequest(query.clone(), consistency, outcome));
     }
 
     private static boolean isTooLong(final byte[] query)
@@ -199,42 +151,26 @@ public final class LogFutures implements AutoCloseable
             ": shorten it, or submit it as a command"));
     }
 
-    /** As {@link OrderedLog#appendAsync}. */
-    public CompletableFuture<Long> appendAsync(final byte[] command)
-    {
-        return client().tryAdd(command, Outcome.SEQUENCE);
-    }
-
-    /** As {@link OrderedLog#submitAsync}. */
-    public CompletableFuture<byte[]> submitAsync(final byte[] command)
-    {
-        return client().tryAdd(command, Outcome.ANSWER);
-    }
-
     /** As {@link OrderedLog#queryAsync}. */
     public CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
     {
         Objects.requireNonNull(consistency, "consistency must not be null");
-        return isTooLong(query) ? tooLong(query) : client().tryAsk(query.clone(), consistency);
+        if (isTooLong(query))
+        {
+            return tooLong(query);
+        }
+        final RequestQueue queue = client().queries;
+        return queue.tryAdd(queue.newRequest(query.clone(), consistency, Outcome.ANSWER));
     }
 
-    /** As {@link OrderedLog#appendAll}. */
-    public CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
-    {
-        return appendAll(Commands.NO_NUMBER, commands);
-    }
-
-    /** As {@link OrderedLog#appendAllAsync}. */
-    public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
-    {
-        return appendAllAsync(Commands.NO_NUMBER, commands);
-    }
-
-    CompletableFuture<Long> appendAll(final long firstNumber, final List<byte[]> commands) throws InterruptedException
+    /** As {@link OrderedLog#appendAll}. The first number is a producer's, or {@link #NO_NUMBER}. */
+    public CompletableFuture<Long> appendAll(final long firstNumber, final List<byte[]> commands)
+        throws InterruptedException
     {
         try
         {
-            return client().add(Commands.copyOf(firstNumber, commands));
+            final RequestQueue queue = commands();
+            return queue.add(queue.newRequest(Commands.copyOf(firstNumber, commands)));
         }
         catch (final TooLongException ex)
         {
@@ -242,11 +178,13 @@ public final class LogFutures implements AutoCloseable
         }
     }
 
-    CompletableFuture<Long> appendAllAsync(final long firstNumber, final List<byte[]> commands)
+    /** As {@link #appendAll}, but never blocks. */
+    public CompletableFuture<Long> appendAllAsync(final long firstNumber, final List<byte[]> commands)
     {
         try
         {
-            return client().tryAdd(Commands.copyOf(firstNumber, commands));
+            final RequestQueue queue = commands();
+            return queue.tryAdd(queue.newRequest(Commands.copyOf(firstNumber, commands)));
         }
         catch (final TooLongException ex)
         {

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
  *
  * @param <T> a sequence, an answer, or a value that the application derives from the answer.
  */
-interface Outcome<T>
+public interface Outcome<T>
 {
     /** The sequence of the command. */
     Outcome<Long> SEQUENCE = new Outcome<>()

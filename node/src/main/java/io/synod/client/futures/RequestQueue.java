@@ -37,7 +37,7 @@ import io.synod.protocol.CommandList;
  * Holds the commands, or the queries, of all threads from the call until their futures complete. At most
  * {@link #MAX_WAITING} may wait for their outcome or their callbacks; beyond that, the caller blocks.
  */
-final class RequestQueue implements AckHandler, AnswerHandler
+public final class RequestQueue implements AckHandler, AnswerHandler
 {
     private static final int MAX_WAITING = 1 << 12;
     private static final int MAX_TRIES = 500;
@@ -62,6 +62,7 @@ final class RequestQueue implements AckHandler, AnswerHandler
 
     private final Callbacks callbacks;
     private final Supplier<WaitCause> waitCause;
+    private final Runnable wakePoller;
     private final Queue<Request<?>> added = new ConcurrentLinkedQueue<>();
     private final Room room = new Room();
     /** The fault that closed this queue; null if there was none. */
@@ -83,8 +84,9 @@ final class RequestQueue implements AckHandler, AnswerHandler
      * @param callbacks runs the callbacks of the futures.
      * @param waitCause explains timeouts.
      */
-    RequestQueue(final Callbacks callbacks, final Supplier<WaitCause> waitCause)
+    RequestQueue(final Callbacks callbacks, final Supplier<WaitCause> waitCause, final Runnable wakePoller)
     {
+        this.wakePoller = wakePoller;
         this.waitCause = waitCause;
         this.callbacks = callbacks;
     }
@@ -92,73 +94,58 @@ final class RequestQueue implements AckHandler, AnswerHandler
     // Called by any thread.
 
     /**
-     * Adds a request.
+     * Adds a command. Blocks while the queue is full.
      *
-     * @param bytes       must not be changed before the future is done.
-     * @param consistency of a query; null for a command.
+     * @param command must not be changed before the future is done.
      * @return completed with the outcome; or fails with {@link UnknownOutcomeException}, with
      * {@link IllegalArgumentException} if it is too long, or with {@link IllegalStateException} if it was not sent.
-     * @throws InterruptedException if this thread is interrupted while it waits for room.
      */
-    <T> CompletableFuture<T> add(
-        final byte[] bytes, final Consistency consistency, final Outcome<T> outcome, final Pollers.Polled polled)
-        throws InterruptedException
+    public <T> CompletableFuture<T> add(final byte[] command, final Outcome<T> outcome) throws InterruptedException
     {
-        return awaitAdd(newRequest(bytes, consistency, outcome), polled);
+        return add(newRequest(command, null, outcome));
     }
 
-    /** Adds an atomic append or a producer's commands. The future completes with the first sequence. */
-    CompletableFuture<Long> add(final Commands commands, final Pollers.Polled polled) throws InterruptedException
+    /** As {@link #add(byte[], Outcome)}, but fails with a {@link RejectedExecutionException} if the queue is full. */
+    public <T> CompletableFuture<T> tryAdd(final byte[] command, final Outcome<T> outcome)
     {
-        return awaitAdd(newRequest(commands), polled);
+        return tryAdd(newRequest(command, null, outcome));
     }
 
-    private <T> CompletableFuture<T> awaitAdd(final Request<T> request, final Pollers.Polled polled)
-        throws InterruptedException
+    <T> CompletableFuture<T> add(final Request<T> request) throws InterruptedException
     {
         if (!room.tryAcquire())
         {
             // Only a caller that has to block can be interrupted.
             awaitRoom();
         }
-        return add(request, polled);
+        return enqueue(request);
     }
 
-    /** As {@link #add}, but fails with a {@link RejectedExecutionException} if there is no room. */
-    <T> CompletableFuture<T> tryAdd(
-        final byte[] bytes, final Consistency consistency, final Outcome<T> outcome, final Pollers.Polled polled)
+    <T> CompletableFuture<T> tryAdd(final Request<T> request)
     {
-        return tryAdd(newRequest(bytes, consistency, outcome), polled);
-    }
-
-    CompletableFuture<Long> tryAdd(final Commands commands, final Pollers.Polled polled)
-    {
-        return tryAdd(newRequest(commands), polled);
-    }
-
-    private <T> CompletableFuture<T> tryAdd(final Request<T> request, final Pollers.Polled polled)
-    {
-        return room.tryAcquire() ? add(request, polled) : CompletableFuture.failedFuture(new BackPressureException(
+        return room.tryAcquire() ? enqueue(request) : CompletableFuture.failedFuture(new BackPressureException(
             "nothing was sent: " + MAX_WAITING +
             " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
     }
 
-    private <T> Request<T> newRequest(final byte[] bytes, final Consistency consistency, final Outcome<T> outcome)
+    /** The consistency is null for a command. */
+    <T> Request<T> newRequest(final byte[] bytes, final Consistency consistency, final Outcome<T> outcome)
     {
         return new Request<>(new UnsafeBuffer(Objects.requireNonNull(bytes, "command must not be null")), 1,
             Commands.NO_NUMBER, consistency, outcome, new AppendFuture<>(room, waitCause));
     }
 
-    private Request<Long> newRequest(final Commands commands)
+    /** A request for an atomic append or a producer's commands. Its future completes with the first sequence. */
+    Request<Long> newRequest(final Commands commands)
     {
         return new Request<>(commands.bytes(), commands.count(), commands.number(), null, Outcome.SEQUENCE,
             new AppendFuture<>(room, waitCause));
     }
 
-    private <T> CompletableFuture<T> add(final Request<T> request, final Pollers.Polled polled)
+    private <T> CompletableFuture<T> enqueue(final Request<T> request)
     {
         added.add(request);
-        polled.wake();
+        wakePoller.run();
         if (isClosed)
         {
             failAdded(notSent());

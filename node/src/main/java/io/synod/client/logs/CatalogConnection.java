@@ -14,6 +14,7 @@ import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogLink;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.futures.LogFutures;
+import io.synod.client.futures.Outcome;
 import io.synod.diagnosis.StatusWords;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
@@ -38,7 +39,7 @@ final class CatalogConnection implements CatalogLink
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command)
     {
-        return send(futures -> futures.submitAsync(command));
+        return send(futures -> futures.commands().tryAdd(command, Outcome.ANSWER));
     }
 
     @Override
