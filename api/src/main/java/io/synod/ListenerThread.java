@@ -17,13 +17,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
 import io.synod.failure.Reason;
+import io.synod.support.PollLimit;
+import io.synod.support.Termination;
 
 /** A listener: a thread that polls a subscription until it is closed or fails. It works with any log. */
 final class ListenerThread implements Listener
 {
-    private static final int MAX_LIMIT = 1024;
-    /** Positions are saved and published between polls, so a slow handler gets fewer commands per poll. */
-    private static final long SLOW_POLL_NS = 10_000_000L;
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
     /** A close waits this long for a dead letter, so that a restart does not send it again. */
@@ -35,9 +34,7 @@ final class ListenerThread implements Listener
     private final String description;
     private final Subscription subscription;
     private final Thread thread;
-    /** Completes once the subscription is closed; with the failure, or null. Has no application callbacks. */
-    private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
-    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+    private final Termination termination = new Termination();
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progress = lock.newCondition();
     private volatile boolean isClosing;
@@ -209,8 +206,7 @@ final class ListenerThread implements Listener
                     throw ex;
                 }
             }
-            final boolean isSlow = System.nanoTime() - startNs > SLOW_POLL_NS;
-            limit = isSlow ? 1 : handed == limit ? Math.min(2 * limit, MAX_LIMIT) : limit;
+            limit = PollLimit.next(limit, handed, System.nanoTime() - startNs);
             publish(handed > 0);
         }
     }
@@ -256,7 +252,7 @@ final class ListenerThread implements Listener
         {
             publish(isInHandler);
             isServed = false;
-            stopped.complete(failure);
+            termination.onStopped(failure);
             signal();
             if (failure != null)
             {
@@ -266,27 +262,15 @@ final class ListenerThread implements Listener
         }
         finally
         {
-            stopped.complete(failure);
-            complete(failure);
-        }
-    }
-
-    private void complete(final Throwable failure)
-    {
-        if (failure == null)
-        {
-            completion.complete(null);
-        }
-        else
-        {
-            completion.completeExceptionally(failure);
+            termination.onStopped(failure);
+            termination.complete();
         }
     }
 
     @Override
     public CompletableFuture<Void> completion()
     {
-        return completion;
+        return termination.completion();
     }
 
     @Override
@@ -298,7 +282,7 @@ final class ListenerThread implements Listener
         {
             while (true)
             {
-                final boolean isStopped = stopped.isDone();
+                final boolean isStopped = termination.isStopped();
                 awaited = Math.min(awaited, sequence);
                 if (passedThrough.get() >= sequence)
                 {
@@ -307,7 +291,8 @@ final class ListenerThread implements Listener
                 if (isStopped)
                 {
                     throw new SynodException(Reason.CLOSED, description + " has stopped before command " +
-                        nextSequence + (stopped.join() == null ? "" : ": " + stopped.join()), stopped.join());
+                        nextSequence +
+                        (termination.join() == null ? "" : ": " + termination.join()), termination.join());
                 }
                 if (Thread.currentThread() == thread)
                 {
@@ -342,12 +327,12 @@ final class ListenerThread implements Listener
     @Override
     public ListenerStatus status()
     {
-        final boolean hasEnded = stopped.isDone();
+        final boolean hasEnded = termination.isStopped();
         final Optional<ListenerStatus.Failure> failure = attempts.failure();
         // A log has no partitions, so the listener has failed even while its thread still saves the position.
         final Throwable stopping =
             failure.filter(ListenerStatus.Failure::isStopped).map(each -> attempts.stopCause()).orElse(null);
-        return reports.status(hasEnded, hasEnded ? stopped.join() : stopping, failure.stream().toList());
+        return reports.status(hasEnded, hasEnded ? termination.join() : stopping, failure.stream().toList());
     }
 
     @Override
@@ -358,7 +343,7 @@ final class ListenerThread implements Listener
         {
             // Ends a blocking poll.
             subscription.close();
-            complete(stopped.join());
+            termination.complete();
         }
     }
 }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -15,6 +14,8 @@ import io.synod.ErrorPolicy;
 import io.synod.ListenerStatus;
 import io.synod.failure.Reason;
 import io.synod.node.AtExit;
+import io.synod.support.PollLimit;
+import io.synod.support.Termination;
 
 /**
  * Dedicated daemon threads, one by default, that each poll a {@link TopicConsumer}, with the same guarantees. Start one
@@ -32,9 +33,6 @@ import io.synod.node.AtExit;
  */
 public final class TopicListener implements AutoCloseable
 {
-    private static final int MAX_LIMIT = 1024;
-    /** Partitions move between polls, so a slow handler gets fewer records per poll. */
-    private static final long SLOW_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final Duration WAIT = Duration.ofMillis(500);
 
     /** What has stopped the listener, and the records that were failing then. */
@@ -47,9 +45,7 @@ public final class TopicListener implements AutoCloseable
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicInteger running;
     private final AtomicReference<Stop> failure = new AtomicReference<>();
-    /** Completes when all consumers are closed. Has no application callbacks. */
-    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+    private final Termination termination = new Termination();
     /** Null if there is none. */
     private AtExit hook;
 
@@ -123,9 +119,10 @@ public final class TopicListener implements AutoCloseable
         {
             if (running.decrementAndGet() == 0)
             {
-                stopped.complete(null);
+                final Stop stop = failure.get();
+                termination.onStopped(stop == null ? null : stop.cause);
                 cancelHook();
-                complete();
+                termination.complete();
             }
         }
     }
@@ -139,8 +136,7 @@ public final class TopicListener implements AutoCloseable
             try
             {
                 final int delivered = consumer.poll(limit, WAIT);
-                final boolean isSlow = System.nanoTime() - startNs > SLOW_POLL_NS;
-                limit = maxBatch > 1 || isSlow ? maxBatch : delivered == limit ? Math.min(2 * limit, MAX_LIMIT) : limit;
+                limit = maxBatch > 1 ? maxBatch : PollLimit.next(limit, delivered, System.nanoTime() - startNs);
             }
             catch (final Throwable ex)
             {
@@ -171,25 +167,13 @@ public final class TopicListener implements AutoCloseable
         }
     }
 
-    private void complete()
-    {
-        if (failure.get() == null)
-        {
-            completion.complete(null);
-        }
-        else
-        {
-            completion.completeExceptionally(failure.get().cause);
-        }
-    }
-
     /**
      * Returns a future that completes when the listener has stopped: normally if the listener or its client was closed,
      * and otherwise with the cause. Completing or cancelling it does not stop the listener.
      */
     public CompletableFuture<Void> completion()
     {
-        return completion;
+        return termination.completion();
     }
 
     /** Returns the listener's partitions, in ascending order. */
@@ -202,7 +186,7 @@ public final class TopicListener implements AutoCloseable
     /** Returns the listener's health, and the counts of its {@link ErrorPolicy}. It does not block. */
     public ListenerStatus status()
     {
-        final boolean isStopped = stopped.isDone();
+        final boolean isStopped = termination.isStopped();
         final Stop stop = failure.get();
         return consumers.get(0).reports()
             .status(isStopped, stop == null ? null : stop.cause, stop == null ? failures() : stop.failures);
@@ -238,8 +222,7 @@ public final class TopicListener implements AutoCloseable
         consumers.forEach(TopicConsumer::stop);
         if (!threads.contains(Thread.currentThread()))
         {
-            stopped.join();
-            complete();
+            termination.complete();
         }
     }
 }

@@ -13,6 +13,7 @@ import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Termination;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -57,9 +58,7 @@ public final class JdbcSink implements AutoCloseable
     private final Progress progress;
     private final Confirmations confirmations;
     private final Thread thread;
-    /** Completes with the failure, or null. Has no application callbacks. */
-    private final CompletableFuture<Throwable> stopped = new CompletableFuture<>();
-    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+    private final Termination termination = new Termination();
 
     private JdbcSink(
         final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress,
@@ -136,7 +135,7 @@ public final class JdbcSink implements AutoCloseable
      */
     public CompletableFuture<Void> completion()
     {
-        return completion;
+        return termination.completion();
     }
 
     /** Returns the error that the sink is retrying after, for a health check; empty once the sink works again. */
@@ -189,11 +188,11 @@ public final class JdbcSink implements AutoCloseable
             TimeUnit.NANOSECONDS.sleep(offset == null ? 0 : Math.min(RECHECK_NS, leftNs));
             leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
-        while (leftNs > 0 && !stopped.isDone());
-        if (stopped.isDone())
+        while (leftNs > 0 && !termination.isStopped());
+        if (termination.isStopped())
         {
             throw new SynodException(Reason.CLOSED, settings + " has stopped, and cannot confirm record " + sequence +
-                (stopped.join() == null ? "" : ": " + stopped.join()), stopped.join());
+                (termination.join() == null ? "" : ": " + termination.join()), termination.join());
         }
         if (isHandler)
         {
@@ -212,12 +211,11 @@ public final class JdbcSink implements AutoCloseable
         progress.isClosing = true;
         if (Thread.currentThread() != thread)
         {
-            stopped.copy().completeOnTimeout(null, settings.stallTimeoutNs(), TimeUnit.NANOSECONDS).join();
-            if (!stopped.isDone())
+            if (!termination.await(settings.stallTimeoutNs()))
             {
                 loop.abort();
             }
-            complete(stopped.join());
+            termination.complete();
         }
     }
 
@@ -235,21 +233,9 @@ public final class JdbcSink implements AutoCloseable
         }
         finally
         {
-            stopped.complete(failure);
+            termination.onStopped(failure);
             progress.onStopped();
-            complete(failure);
-        }
-    }
-
-    private void complete(final Throwable failure)
-    {
-        if (failure == null)
-        {
-            completion.complete(null);
-        }
-        else
-        {
-            completion.completeExceptionally(failure);
+            termination.complete();
         }
     }
 }
