@@ -80,12 +80,6 @@ public final class HostedState implements Closeable
         return host.lastSequence();
     }
 
-    /** Replicated time of this state, in nanoseconds since 1970. */
-    public long timeNs()
-    {
-        return host.timeNs();
-    }
-
     /**
      * Whether commands may be applied while this is written. If not, neither {@link Applier#work} nor
      * {@link Applier#restore} may be called until {@link #writeTo} has returned.

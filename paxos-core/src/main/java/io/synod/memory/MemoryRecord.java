@@ -71,11 +71,6 @@ public record MemoryRecord(
             startPosition + HEADER_LENGTH);
     }
 
-    AcceptorState state(final AcceptorState into)
-    {
-        return into.chain(ballot, originBallot, chainFrom, fence).decided(slot, timeNs);
-    }
-
     MemoryRecord reAccepted(
         final long newBallot, final long newChainFrom, final long newFence, final long startPosition)
     {

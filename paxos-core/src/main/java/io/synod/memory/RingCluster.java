@@ -54,11 +54,6 @@ public final class RingCluster
         check(replicas[0].role() == Role.LEADER ? 0 : MAX_STEPS);
     }
 
-    public Replica leader()
-    {
-        return replicas[0];
-    }
-
     public Replica replica(final int memberId)
     {
         return replicas[memberId];

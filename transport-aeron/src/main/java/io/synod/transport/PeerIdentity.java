@@ -90,12 +90,6 @@ public final class PeerIdentity
         return group.known();
     }
 
-    /** Whether a number is the id of a member, this one included. */
-    public boolean isMember(final int id)
-    {
-        return MemberSet.contains(group.known(), id);
-    }
-
     /** The digest of a member's incarnation; not 0. */
     public long digest(final int id)
     {

@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.protocol.ConfigException;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class PeerIdentityTest
 {
@@ -26,19 +24,6 @@ class PeerIdentityTest
     private static void refuses(final String message, final Runnable construction)
     {
         assertEquals(message, assertThrows(ConfigException.class, construction::run).getMessage());
-    }
-
-    @Test
-    void knowsItsMembersAndNobodyElse()
-    {
-        final PeerIdentity identity = new PeerIdentity(new MemberIdentity(1, 0, 63), 1, 1L << 63 | 0b10, digests);
-
-        assertTrue(identity.isMember(1));
-        assertTrue(identity.isMember(63));
-        assertFalse(identity.isMember(0));
-        assertFalse(identity.isMember(-1));
-        assertFalse(identity.isMember(64));
-        assertFalse(identity.isMember(65));
     }
 
     @Test

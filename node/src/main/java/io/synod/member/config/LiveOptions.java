@@ -22,14 +22,4 @@ public record LiveOptions(RetentionConfig retention, long maxBytes, ClientLimits
     {
         return new LiveOptions(retention, newMaxBytes, clients, logLevel);
     }
-
-    public LiveOptions withClients(final ClientLimits newClients)
-    {
-        return new LiveOptions(retention, maxBytes, newClients, logLevel);
-    }
-
-    public LiveOptions withLogLevel(final LogLevel newLevel)
-    {
-        return new LiveOptions(retention, maxBytes, clients, newLevel);
-    }
 }

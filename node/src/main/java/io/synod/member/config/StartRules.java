@@ -17,23 +17,8 @@ public record StartRules(boolean isJoining, boolean autoReplace, boolean startsB
     /** All members form the cluster together, and only an operator can replace one. */
     public static final StartRules DEFAULT = new StartRules(false, false, false, LISTEN_NS);
 
-    public StartRules withJoining(final boolean joins)
-    {
-        return new StartRules(joins, autoReplace, startsByMajority, listenNs);
-    }
-
-    public StartRules withAutoReplace(final boolean takes)
-    {
-        return new StartRules(isJoining, takes, startsByMajority, listenNs);
-    }
-
     public StartRules withMajority(final boolean isEnough)
     {
         return new StartRules(isJoining, autoReplace, isEnough, listenNs);
-    }
-
-    public StartRules withListening(final long newListenNs)
-    {
-        return new StartRules(isJoining, autoReplace, startsByMajority, newListenNs);
     }
 }
