@@ -3,44 +3,40 @@ package io.synod.node;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 
 import io.synod.testkit.JavaProcess;
 
-/** A member in a process of its own, and what is known of it: what it says, and its counters. */
+/** A member's process, with its output and its counters. Its errors go to this process's. */
 final class MemberProcess extends JavaProcess
 {
-    private static final long END_SECONDS = 30;
-
-    private final BufferedReader lines;
     private final Path directory;
+    private BufferedReader lines;
     private boolean isSeated;
     private NodeFile file;
     private CountersReader counters;
 
-    /**
-     * Starts a member. Its errors go to this process's.
-     *
-     * @param prefix    words before those of the JVM: to run it somewhere else.
-     * @param directory of the member.
-     * @param args      of {@link NodeChild}.
-     */
-    MemberProcess(final List<String> prefix, final Path directory, final String... args)
+    MemberProcess(final Path directory)
     {
         super("the member in " + directory, null);
         this.directory = directory;
-        start(smallWithin(prefix, List.of(), NodeChild.class, args).redirectError(ProcessBuilder.Redirect.INHERIT));
-        lines = new BufferedReader(new InputStreamReader(process().getInputStream(), StandardCharsets.US_ASCII));
     }
 
-    /** Whether it takes part: it has said so, and runs. */
+    @Override
+    public void start(final ProcessBuilder builder)
+    {
+        closeCounters();
+        isSeated = false;
+        super.start(builder.redirectError(ProcessBuilder.Redirect.INHERIT));
+        lines = process().inputReader(StandardCharsets.US_ASCII);
+    }
+
+    /** Whether it has reported that it takes part in the cluster. Fails if it has exited. */
     boolean isSeated()
     {
         try
@@ -61,7 +57,7 @@ final class MemberProcess extends JavaProcess
         }
     }
 
-    /** One of its counters; its file is made anew at each start. */
+    /** Reads a counter. Each start creates a new file of counters. */
     long counter(final String name)
     {
         try
@@ -87,16 +83,10 @@ final class MemberProcess extends JavaProcess
         return value[0];
     }
 
-    /** Returns when it is dead, or has ended in order. */
-    void awaitEnd()
+    void closeCounters()
     {
-        final boolean hasEnded = awaitEnd(END_SECONDS);
         CloseHelper.close(file);
         file = null;
         counters = null;
-        if (!hasEnded)
-        {
-            throw new AssertionError("not within " + END_SECONDS + " s, and then killed: the end of" + this);
-        }
     }
 }

@@ -15,8 +15,10 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.journal.Durability;
+import io.synod.testkit.ClusterLauncher;
+import io.synod.testkit.JavaProcess;
 
-/** Members of one cluster, each in a process of its own: started, killed and frozen by handle. */
+/** A cluster whose members each run in a separate process. */
 final class ProcessCluster implements AutoCloseable
 {
     static final int SEGMENT_LENGTH = 16 << 20;
@@ -31,8 +33,10 @@ final class ProcessCluster implements AutoCloseable
     private final IntFunction<List<String>> prefixes;
     private final int segmentLength;
     private final int heartbeatMs;
-    private final MemberProcess[] processes;
+    private final ClusterLauncher<MemberProcess> launcher;
+    /** Further arguments of {@link NodeChild}, for every start and for the next one. */
     private String[] always = {};
+    private String[] once = {};
 
     private ProcessCluster(
         final Path directory,
@@ -46,7 +50,8 @@ final class ProcessCluster implements AutoCloseable
         this.prefixes = prefixes;
         this.segmentLength = segmentLength;
         this.heartbeatMs = heartbeatMs;
-        processes = new MemberProcess[addresses.length];
+        launcher = new ClusterLauncher<>(
+            addresses.length, directory, (id, log) -> new MemberProcess(directoryOf(id)), this::command);
     }
 
     /** Members on this machine's loopback; all take part when it returns. */
@@ -110,7 +115,7 @@ final class ProcessCluster implements AutoCloseable
 
     int size()
     {
-        return processes.length;
+        return addresses.length;
     }
 
     String members()
@@ -126,13 +131,19 @@ final class ProcessCluster implements AutoCloseable
 
     void launch(final int memberId, final String... more)
     {
+        once = more;
+        launcher.start(memberId);
+    }
+
+    private ProcessBuilder command(final int memberId)
+    {
         final List<String> args = new ArrayList<>(List.of(Integer.toString(memberId), members(),
             directoryOf(memberId).toString(), DURABILITY.name(), Integer.toString(segmentLength),
             Integer.toString(heartbeatMs)));
         args.addAll(List.of(always));
-        args.addAll(List.of(more));
-        processes[memberId] = new MemberProcess(
-            prefixes.apply(memberId), directoryOf(memberId), args.toArray(String[]::new));
+        args.addAll(List.of(once));
+        return JavaProcess.smallWithin(
+            prefixes.apply(memberId), List.of(), NodeChild.class, args.toArray(String[]::new));
     }
 
     /** A member is killed, and its disk is lost. Another machine with its address asks to be admitted as it. */
@@ -145,7 +156,7 @@ final class ProcessCluster implements AutoCloseable
 
     void launchAll()
     {
-        for (int i = 0; i < processes.length; i++)
+        for (int i = 0; i < addresses.length; i++)
         {
             launch(i);
         }
@@ -158,10 +169,10 @@ final class ProcessCluster implements AutoCloseable
 
     void awaitAllSeated()
     {
-        for (int i = 0; i < processes.length; i++)
+        for (int i = 0; i < addresses.length; i++)
         {
-            final MemberProcess process = processes[i];
-            if (process != null && !process.isPaused())
+            final MemberProcess process = launcher.member(i);
+            if (!process.isEnded() && !process.isPaused())
             {
                 await("member " + i + " takes part", process::isSeated);
             }
@@ -170,30 +181,28 @@ final class ProcessCluster implements AutoCloseable
 
     MemberProcess process(final int memberId)
     {
-        return processes[memberId];
+        return launcher.member(memberId);
     }
 
     boolean isRunning(final int memberId)
     {
-        final MemberProcess process = processes[memberId];
-        return process != null && !process.isPaused() && process.isSeated();
+        final MemberProcess process = launcher.member(memberId);
+        return !process.isEnded() && !process.isPaused() && process.isSeated();
     }
 
     long counter(final int memberId, final String name)
     {
-        return processes[memberId].counter(name);
+        return launcher.member(memberId).counter(name);
     }
 
     void kill(final int memberId)
     {
-        processes[memberId].kill();
-        processes[memberId].awaitEnd();
-        processes[memberId] = null;
+        launcher.kill(memberId);
     }
 
     void killAll()
     {
-        for (int i = 0; i < processes.length; i++)
+        for (int i = 0; i < addresses.length; i++)
         {
             kill(i);
         }
@@ -201,9 +210,7 @@ final class ProcessCluster implements AutoCloseable
 
     void end(final int memberId)
     {
-        processes[memberId].stop();
-        processes[memberId].awaitEnd();
-        processes[memberId] = null;
+        launcher.stop(memberId);
     }
 
     /** Who leads at the highest ballot, of those that run. */
@@ -212,16 +219,9 @@ final class ProcessCluster implements AutoCloseable
         final int[] leader = { -1 };
         await("someone leads", () ->
         {
-            long greatest = 0;
-            for (int i = 0; i < processes.length; i++)
-            {
-                if (isRunning(i) && counter(i, "role") == LEADER_ROLE && counter(i, "leaderBallot") > greatest)
-                {
-                    greatest = counter(i, "leaderBallot");
-                    leader[0] = i;
-                }
-            }
-            return greatest > 0;
+            leader[0] = launcher.leader(
+                id -> isRunning(id) && counter(id, "role") == LEADER_ROLE ? counter(id, "leaderBallot") : 0);
+            return leader[0] >= 0;
         });
         return leader[0];
     }
@@ -230,9 +230,9 @@ final class ProcessCluster implements AutoCloseable
     int follower()
     {
         final int leader = leader();
-        for (int i = 1; i < processes.length; i++)
+        for (int i = 1; i < addresses.length; i++)
         {
-            final int other = (leader + i) % processes.length;
+            final int other = (leader + i) % addresses.length;
             if (isRunning(other))
             {
                 return other;
@@ -245,7 +245,7 @@ final class ProcessCluster implements AutoCloseable
     void awaitCaughtUp()
     {
         final long decided = counter(leader(), "decidedSequence");
-        for (int i = 0; i < processes.length; i++)
+        for (int i = 0; i < addresses.length; i++)
         {
             final int member = i;
             await(() -> "member " + member + " has caught up to " + decided, () ->
@@ -263,7 +263,7 @@ final class ProcessCluster implements AutoCloseable
         await(() -> "all members have decided " + greatest[0] + " commands", () ->
         {
             long least = Long.MAX_VALUE;
-            for (int i = 0; i < processes.length; i++)
+            for (int i = 0; i < addresses.length; i++)
             {
                 if (isRunning(i))
                 {
@@ -310,12 +310,7 @@ final class ProcessCluster implements AutoCloseable
     @Override
     public void close()
     {
-        for (int i = 0; i < processes.length; i++)
-        {
-            if (processes[i] != null)
-            {
-                kill(i);
-            }
-        }
+        launcher.close();
+        launcher.members().forEach(MemberProcess::closeCounters);
     }
 }
