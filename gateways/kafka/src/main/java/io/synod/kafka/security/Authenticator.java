@@ -173,10 +173,10 @@ public final class Authenticator implements AutoCloseable
         catch (final SaslException | RuntimeException ex)
         {
             client.mechanism = null;
-            client.deadlineNs = System.nanoTime() + LINGER_NS;
             // The exception's message may quote the token, and so the password.
             System.getLogger("io.synod").log(Level.WARNING,
                 "audit: the Kafka gateway rejected the user name or password from " + session.remote());
+            client.deadlineNs = System.nanoTime() + LINGER_NS;
             throw Errors.SASL_AUTHENTICATION_FAILED.exception("the user name or password is wrong, or the " +
                 "credentials were revoked: 'synod keys sasl FILE' prints those of a key file");
         }
