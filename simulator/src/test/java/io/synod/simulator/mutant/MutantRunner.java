@@ -45,6 +45,7 @@ public final class MutantRunner
     private static final Path NODE = Path.of("node", "src", "main", "java", "io", "synod");
     private static final Path STATE_MACHINES = Path.of("state-machines", "src", "main", "java", "io", "synod");
     private static final Path ZOOKEEPER = Path.of("gateways", "zookeeper", "src", "main", "java", "io", "synod");
+    private static final Path KAFKA = Path.of("gateways", "kafka", "src", "main", "java", "io", "synod");
     private static final Path PARTITIONS = Path.of("partitions", "src", "main", "java", "io", "synod");
     private static final Path TRANSPORT = Path.of("transport-aeron", "src", "main", "java", "io", "synod");
     private static final Path TOOLS = Path.of("tools", "src", "main", "java", "io", "synod");
@@ -172,7 +173,7 @@ public final class MutantRunner
     {
         try
         {
-            final Path path = Stream.of(API, CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, TRANSPORT, TOOLS)
+            final Path path = Stream.of(API, CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, KAFKA, TRANSPORT, TOOLS)
                 .map(place -> root.resolve(place).resolve(source))
                 .filter(Files::exists)
                 .findFirst()

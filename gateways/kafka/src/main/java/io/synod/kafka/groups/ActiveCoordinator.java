@@ -54,7 +54,7 @@ final class ActiveCoordinator
         // Heartbeats write nothing, so they would not reveal that another gateway has taken over.
         repeatAsync(Duration.ofSeconds(1), term::confirm);
         repeat(Duration.ofSeconds(30), () -> stores.closeUnused(announcements.topics()));
-        repeat(Duration.ofMinutes(1), table::deleteUnused);
+        repeatAsync(Duration.ofMinutes(1), () -> table.deleteUnused(term.nowNs()));
         repeatAsync(Duration.ofMinutes(10), deletions::forgetDroppedTopics);
     }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import org.apache.kafka.common.protocol.Errors;
@@ -179,15 +178,10 @@ final class GroupTable
         totalBytes -= entries.remove(group.id).bytes;
     }
 
-    void deleteUnused()
+    CompletableFuture<Void> deleteUnused(final long nowNs)
     {
-        for (final Group group : all())
-        {
-            if (group.roster.size() == 0 && group.topics().isEmpty() &&
-                term.nowNs() - entries.get(group.id).changedNs >= UNUSED_NS)
-            {
-                final Future<?> unused = delete(group);
-            }
-        }
+        return CompletableFuture.allOf(all().stream().filter(group -> group.roster.size() == 0 &&
+            group.topics().isEmpty() && nowNs - entries.get(group.id).changedNs >= UNUSED_NS).map(this::delete)
+            .toArray(CompletableFuture[]::new));
     }
 }

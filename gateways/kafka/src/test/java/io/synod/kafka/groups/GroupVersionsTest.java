@@ -330,7 +330,7 @@ class GroupVersionsTest
         for (final int version : versionsOf(ApiKeys.OFFSET_DELETE))
         {
             commit("trimmed");
-            assertEquals(List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION), Messages.errorsOf(
+            assertEquals(List.of(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION), Messages.resultsOf(
                 raw.call(Messages.deleteOffsets("trimmed", TOPIC, 0, 2), version, OffsetDeleteResponseData.class)));
             assertEquals(List.of("0 -1 "), fetch(1, "trimmed", TOPIC, List.of(0)));
             assertError(Errors.GROUP_ID_NOT_FOUND, raw.call(

@@ -135,7 +135,7 @@ final class Messages
         return request;
     }
 
-    static List<Errors> errorsOf(final OffsetDeleteResponseData response)
+    static List<Errors> resultsOf(final OffsetDeleteResponseData response)
     {
         return response.topics().stream().flatMap(topic -> topic.partitions().stream())
             .map(each -> Errors.forCode(each.errorCode())).toList();

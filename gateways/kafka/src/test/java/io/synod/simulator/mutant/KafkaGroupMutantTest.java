@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.kafka.KafkaGateway;
+import io.synod.kafka.groups.GroupSeeds;
+import io.synod.store.Store;
+import io.synod.topics.Topics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Breaks each rule of the Kafka gateway's group coordinator, and expects its simulation to notice. */
+@Tag("once")
+@Tag("slow")
+class KafkaGroupMutantTest
+{
+    private static final String TERM = "kafka/groups/Term.java";
+    private static final String GROUP = "kafka/groups/Group.java";
+    private static final String STORE = "kafka/groups/TopicStore.java";
+    private static final String GENERATIONS = "kafka-groups.md, generations";
+    private static final String OFFSETS = "kafka-groups.md, offsets";
+
+    private static final List<Mutant> MUTANTS = List.of(
+        Mutant.of("A deposed coordinator stores a generation", GENERATIONS, TERM,
+            "Txn.when(Condition.isUnchanged(KEY, revision))", "Txn.when()"),
+        Mutant.of("Members are answered before the group is stored", GENERATIONS, "kafka/groups/MemberRequests.java",
+            "table.onChanged(group).thenApply(stored -> value)", "CompletableFuture.completedFuture(value)"),
+        Mutant.of("A new generation is not stored", GENERATIONS, GROUP, "leader);\n        version++;", "leader);"),
+        Mutant.of("An assignment is not stored", GENERATIONS, GROUP, "State.STABLE;\n        version++;",
+            "State.STABLE;"),
+        Mutant.of("A session never ends", GENERATIONS, "kafka/groups/ActiveCoordinator.java", "members::expire",
+            "() -> {}"),
+        Mutant.of("A member of an earlier generation commits", OFFSETS, GROUP, "memberGeneration >= 0 || state !=",
+            "memberGeneration < 0 && state !="),
+        Mutant.of("Offsets are written without the fence", OFFSETS, STORE,
+            "Txn.when(Condition.isUnchanged(FENCE, fence))", "Txn.when()"),
+        Mutant.of("A deposed coordinator takes the fence back", OFFSETS, STORE,
+            "term.confirm().thenRun(", "CompletableFuture.completedFuture(null).thenRun("),
+        Mutant.of("A write with an unknown outcome is not fenced", OFFSETS, STORE,
+            "fence = NO_FENCE;\n                    final List", "final List"),
+        Mutant.of("A commit is acknowledged before it is stored", OFFSETS, STORE,
+            "return step.result;", "return op == null ? step.result : CompletableFuture.completedFuture(true);"),
+        Mutant.of("A read overtakes queued commits", OFFSETS, STORE, "add(null, 0)",
+            "CompletableFuture.completedFuture(true)"));
+
+    private final MutantRunner runner =
+        new MutantRunner(GroupSeeds.class, KafkaGateway.class, Topics.class, Store.class, Errors.class);
+
+    @Test
+    void eachMistakeCanStillBeMade()
+    {
+        MUTANTS.forEach(runner::compile);
+    }
+
+    @Test
+    void findsEveryMistake() throws InterruptedException
+    {
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
+        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 300));
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors());
+    }
+}
