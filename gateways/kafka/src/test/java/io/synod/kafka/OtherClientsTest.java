@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.Codec;
+import io.synod.topics.Topics;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/** Clients in C, Python and JavaScript, as processes, against three members. */
+@Tag("slow")
+@Tag("once")
+class OtherClientsTest
+{
+    private static final String DEBIAN_PYTHON = "/usr/bin/python3";
+    private static final long TIMEOUT_SECONDS = 120;
+
+    private static KafkaCluster cluster;
+
+    @TempDir
+    Path directory;
+
+    @BeforeAll
+    static void start() throws Exception
+    {
+        cluster = KafkaCluster.start(3);
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        cluster.close();
+    }
+
+    private static boolean works(final String... command) throws InterruptedException
+    {
+        try
+        {
+            return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start().waitFor() == 0;
+        }
+        catch (final IOException ex)
+        {
+            return false;
+        }
+    }
+
+    private List<String> run(final List<String> input, final List<String> command) throws Exception
+    {
+        final Path out = directory.resolve("out");
+        final Path errors = directory.resolve("errors");
+        final Process process = new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(errors.toFile())
+            .redirectInput(Files.write(directory.resolve("in"), input).toFile()).start();
+        try
+        {
+            final boolean hasEnded = process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            assertTrue(hasEnded && process.exitValue() == 0, command + " failed: " + Files.readString(errors));
+            return Files.readAllLines(out);
+        }
+        finally
+        {
+            process.destroyForcibly();
+        }
+    }
+
+    private List<String> kcat(final List<String> input, final String arguments) throws Exception
+    {
+        assumeTrue(works("kcat", "-V"), "needs kcat (Debian: kcat)");
+        return run(input, List.of(("kcat -b " + cluster.bootstrapServers() + " " + arguments).split(" ", -1)));
+    }
+
+    private List<String> script(final String interpreter, final String name, final String topic) throws Exception
+    {
+        final Path file = Path.of(getClass().getResource("/clients/" + name).toURI());
+        return run(List.of(), List.of(interpreter, file.toString(), cluster.bootstrapServers(), topic));
+    }
+
+    private static int partitionOfAnn(final String topic) throws Exception
+    {
+        return Topics.on(cluster.node(0).logs()).open(topic).get().partitionOf("ann".getBytes(UTF_8));
+    }
+
+    @Test
+    void kcatSendsBatchesOfItsFullSizeAndReadsThemToTheEnd() throws Exception
+    {
+        final List<String> lines = IntStream.range(0, 30_000).mapToObj(index -> index + "x".repeat(100)).toList();
+        kcat(lines, "-P -t lines");
+        assertEquals(lines, kcat(List.of(), "-C -t lines -e"));
+        assertTrue(kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));
+    }
+
+    @Test
+    void kcatCompressesAndIsIdempotent() throws Exception
+    {
+        final List<String> sent = new ArrayList<>();
+        for (final String codec : List.of("gzip", "snappy", "lz4", "zstd"))
+        {
+            sent.add(codec.repeat(200));
+            kcat(List.of(codec.repeat(200)), "-P -t compressed -X enable.idempotence=true -z " + codec);
+        }
+        assertEquals(sent, kcat(List.of(), "-C -t compressed -o s@1 -e"));
+    }
+
+    @Test
+    void kcatResumesWhereItsGroupStopped() throws Exception
+    {
+        kcat(List.of("ann:pear"), "-P -t grouped -K : -H source=shell");
+        final String consume = "-G kcat -X auto.offset.reset=earliest -e -f %o,%k,%s,%h\\n grouped";
+        assertEquals(List.of("0,ann,pear,source=shell"), kcat(List.of(), consume));
+        Topics.on(cluster.node(0).logs()).open("grouped").get().producer(Codec.utf8()).send("bob", "fig").get();
+        assertEquals(List.of("1,bob,fig,"), kcat(List.of(), consume));
+    }
+
+    @Test
+    void python() throws Exception
+    {
+        assumeTrue(works(DEBIAN_PYTHON, "-c", "import kafka"), "needs kafka-python (Debian: python3-kafka)");
+        final List<String> printed = script(DEBIAN_PYTHON, "orders.py", "python");
+        final int partition = partitionOfAnn("python");
+        assertEquals(
+            List.of(partition + " 0 ann pear [('source', b'web')]", partition + " 1 ann figfigfig []", "committed 2"),
+            printed);
+    }
+
+    @Test
+    void kafkajs() throws Exception
+    {
+        assumeTrue(works("node", "-e", "require('kafkajs')"), "needs Node.js, and kafkajs from npm on NODE_PATH");
+        final List<String> printed = script("node", "orders.cjs", "kafkajs");
+        assertEquals(List.of(partitionOfAnn("kafkajs") + " 0 ann pear web", "committed 1", "Stable 1"), printed);
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Uses kafkajs with its defaults. OtherClientsTest checks what this prints.
+const { CompressionTypes, Kafka, logLevel } = require('kafkajs');
+
+const [servers, topic] = process.argv.slice(2);
+const kafka = new Kafka({ brokers: servers.split(','), logLevel: logLevel.NOTHING });
+
+async function consumeOne() {
+    const consumer = kafka.consumer({ groupId: 'kafkajs' });
+    await consumer.connect();
+    await consumer.subscribe({ topic, fromBeginning: true });
+    const committed = new Promise(resolve => consumer.on(consumer.events.COMMIT_OFFSETS, resolve));
+    await consumer.run({
+        eachMessage: async ({ partition, message }) => console.log(
+            `${partition} ${message.offset} ${message.key} ${message.value} ${message.headers.source}`),
+    });
+    await committed;
+    return consumer;
+}
+
+async function main() {
+    const admin = kafka.admin();
+    await admin.connect();
+    await admin.createTopics({ topics: [{ topic, numPartitions: 2 }] });
+    const producer = kafka.producer();
+    await producer.connect();
+    const messages = [{ key: 'ann', value: 'pear', headers: { source: 'web' } }];
+    const [sent] = await producer.send({ topic, messages, compression: CompressionTypes.GZIP });
+    await consumeOne();
+    const [offsets] = await admin.fetchOffsets({ groupId: 'kafkajs', topics: [topic] });
+    console.log(`committed ${offsets.partitions.find(each => each.partition === sent.partition).offset}`);
+    const { groups: [group] } = await admin.describeGroups(['kafkajs']);
+    console.log(`${group.state} ${group.members.length}`);
+    // Disconnecting would wait for the consumer's long poll.
+    process.exit(0);
+}
+
+main();
