@@ -17,6 +17,8 @@
         <synod.moduleName>io.synod.kafka</synod.moduleName>
         <synod.publicSources>io/synod/kafka/*.java</synod.publicSources>
         <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
+        <!-- classfile: the broker that the tests run has annotations that come with no jar. -->
+        <synod.lint>-Xlint:all,-processing,-options,-serial,-classfile</synod.lint>
         <netty.version>4.2.22.Final</netty.version>
         <!-- An application with this version and its libraries tries the packaged jar. -->
         <kafka.olderVersion>2.8.2</kafka.olderVersion>
@@ -96,6 +98,32 @@
             <artifactId>synod-paxos-core</artifactId>
             <type>test-jar</type>
             <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- A real broker to compare with. -->
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka_2.13</artifactId>
+            <version>${kafka.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-server</artifactId>
+            <version>${kafka.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <!-- For VerifiableProducer and VerifiableConsumer. -->
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-tools</artifactId>
+            <version>${kafka.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.springframework.boot</groupId>

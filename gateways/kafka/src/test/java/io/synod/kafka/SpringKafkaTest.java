@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.kafka.annotation.DltHandler;
@@ -56,6 +57,8 @@ class SpringKafkaTest
     @Test
     void createsTopicsListensAndUsesADeadLetterTopic() throws Exception
     {
+        // Boot would reconfigure logging for all later tests in this JVM.
+        System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
         try (EmbeddedKafka kafka = EmbeddedKafka.start(); ConfigurableApplicationContext context =
             SpringApplication.run(Shop.class, "--spring.kafka.bootstrap-servers=" + kafka.bootstrapServers(),
             "--spring.kafka.consumer.auto-offset-reset=earliest", "--spring.main.banner-mode=off"))

@@ -2,6 +2,7 @@
 package io.synod.kafka.records;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -203,10 +204,10 @@ final class PartitionFetch
     }
 
     /** Gives the cursor back, and returns this partition's part of the response. */
-    PartitionData finish(final Fetch.Context context, final long nowNs)
+    PartitionData finish(final Fetch.Context context, final boolean isReadCommitted, final long nowNs)
     {
         final PartitionData data = new PartitionData().setPartitionIndex(request.partition()).setHighWatermark(-1)
-            .setRecords(MemoryRecords.EMPTY);
+            .setRecords(MemoryRecords.EMPTY).setAbortedTransactions(isReadCommitted ? List.of() : null);
         if (!hasEnd())
         {
             discard(context);

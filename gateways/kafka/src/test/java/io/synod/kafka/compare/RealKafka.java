@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.compare;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Properties;
+
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import kafka.tools.StorageTool;
+import org.apache.kafka.common.utils.Time;
+
+import io.synod.testkit.LoopbackPorts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** One Kafka broker in this JVM, which is also its own controller. */
+final class RealKafka implements AutoCloseable
+{
+    private final KafkaRaftServer server;
+    private final int port;
+
+    RealKafka(final Path directory) throws IOException
+    {
+        final int[] ports = LoopbackPorts.find(2);
+        port = ports[0];
+        final Properties options = new Properties();
+        options.putAll(Map.of(
+            "process.roles", "broker,controller",
+            "node.id", "0",
+            "controller.quorum.voters", "0@127.0.0.1:" + ports[1],
+            "listeners", "PLAINTEXT://127.0.0.1:" + port + ",CONTROLLER://127.0.0.1:" + ports[1],
+            "controller.listener.names", "CONTROLLER",
+            "log.dirs", directory.resolve("kafka").toString(),
+            "offsets.topic.replication.factor", "1",
+            "offsets.topic.num.partitions", "1",
+            "group.initial.rebalance.delay.ms", "0",
+            "controlled.shutdown.enable", "false"));
+        // The tests' timestamps are from 1970.
+        options.put("log.retention.ms", "-1");
+        final Path file = directory.resolve("server.properties");
+        try (Writer writer = Files.newBufferedWriter(file))
+        {
+            options.store(writer, null);
+        }
+        final String[] format = {"format", "-t", "c3lub2QtdGVzdHMta2Fma2E", "-c", file.toString()};
+        assertEquals(0, StorageTool.execute(
+            format, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
+        server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
+        server.startup();
+    }
+
+    int port()
+    {
+        return port;
+    }
+
+    @Override
+    public void close()
+    {
+        server.shutdown();
+    }
+}
