@@ -23,6 +23,7 @@
         <module>kafka</module>
         <module>gateway</module>
         <module>zookeeper-gateway</module>
+        <module>kafka-gateway</module>
     </modules>
 
     <properties>

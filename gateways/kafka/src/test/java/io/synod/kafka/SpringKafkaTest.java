@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Stream;
 
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Tag;
@@ -69,7 +70,8 @@ class SpringKafkaTest
             template.send("orders", "ann", "7").get();
 
             final BlockingQueue<String> received = context.getBean(Shop.class).received;
-            assertEquals(Set.of("dead seven", "billed 7"), Set.of(received.take(), received.take()));
+            assertEquals(
+                List.of("billed 7", "dead seven"), Stream.of(received.take(), received.take()).sorted().toList());
             final Topic orders = Topics.on(kafka.node().logs()).open("orders").get();
             assertEquals(2, orders.partitions());
             KafkaCluster.await("the commit", () -> orders.groups().stream()

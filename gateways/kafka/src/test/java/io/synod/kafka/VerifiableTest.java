@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,8 @@ class VerifiableTest
 
     private String servers()
     {
-        return IntStream.range(0, SIZE).mapToObj(id -> "127.0.0.1:" + ports[SIZE + id]).collect(Collectors.joining(","));
+        return IntStream.range(0, SIZE).mapToObj(id -> "127.0.0.1:" + ports[SIZE + id])
+            .collect(Collectors.joining(","));
     }
 
     /** The fields of the complete lines with this name. */
@@ -90,7 +92,8 @@ class VerifiableTest
         throws Exception
     {
         // Waiting for the client's end keeps this thread off the CPU.
-        KafkaCluster.await(what, () -> !client.process().waitFor(200, TimeUnit.MILLISECONDS) && condition.getAsBoolean());
+        KafkaCluster.await(what,
+            () -> !client.process().waitFor(200, TimeUnit.MILLISECONDS) && condition.getAsBoolean());
     }
 
     /** Waits until the consumer has received a record from each partition that was sent after this call. */
@@ -112,7 +115,7 @@ class VerifiableTest
         {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short)SIZE))).all().get();
         }
-        // The tool turns retries off, and with them idempotence. The timeout only shortens the wait for a paused broker.
+        // The tool turns retries off, and with them idempotence. The timeout shortens the wait for a paused broker.
         final Path settings = Files.write(directory.resolve("client.properties"),
             List.of("retries=" + Integer.MAX_VALUE, "enable.idempotence=true", "request.timeout.ms=3000"));
         final JavaProcess producer = start("producer", VerifiableProducer.class, "--bootstrap-server", servers(),
@@ -126,7 +129,11 @@ class VerifiableTest
             if (event % 2 == 0)
             {
                 members[id].kill();
+                final long killedMs = System.currentTimeMillis();
                 awaitProgress(producer, consumer);
+                System.out.println("member " + id + " killed: all partitions acknowledge again after " +
+                    resumedMs(eventsOf(producer, "producer_send_success"), killedMs) + " ms, and deliver after " +
+                    resumedMs(eventsOf(consumer, "record_data"), killedMs) + " ms");
                 members[id] = startMember(id);
                 awaitRejoin(id);
             }
@@ -144,6 +151,20 @@ class VerifiableTest
         final Set<String> expected = acknowledged.stream().map(VerifiableTest::textOf).collect(Collectors.toSet());
         await("all records", () -> consumed(consumer).containsAll(expected), consumer);
         check(consumed(consumer));
+    }
+
+    /** The longest time without an event in any partition since the fault. */
+    private static long resumedMs(final List<Map<String, String>> events, final long faultMs)
+    {
+        final Map<String, Long> lastMs = new HashMap<>();
+        long longestMs = 0;
+        for (final Map<String, String> event : events)
+        {
+            final long timeMs = Math.max(faultMs, Long.parseLong(event.get("timestamp")));
+            longestMs = Math.max(longestMs, timeMs - lastMs.getOrDefault(event.get("partition"), faultMs));
+            lastMs.put(event.get("partition"), timeMs);
+        }
+        return longestMs;
     }
 
     private void awaitRejoin(final int id) throws Exception

@@ -18,7 +18,7 @@ final class BenchOptions extends ClusterOptions
     /** The warm-up on operating systems that do not report the CPU time of the JIT compilers. */
     private static final int BLIND_WARM_UP_SECONDS = 10;
     private static final Set<String> SYNODS =
-        Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway");
+        Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",

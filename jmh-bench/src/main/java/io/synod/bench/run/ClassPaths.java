@@ -39,7 +39,8 @@ record ClassPaths(Path contenders)
         return Contender.find(name, new URLClassLoader(urls, ClassPaths.class.getClassLoader())).orElseThrow(() ->
             new ConfigException("--against " + name + ": there is no such system in " + contenders + ". There is " +
                 "aeron, floor and store, and after ./mvnw -Pcontenders -DskipTests package also aeron-cluster, " +
-                "zookeeper, etcd, jraft, gateway and zookeeper-gateway, and for bench topic nats and kafka"));
+                "zookeeper, etcd, jraft, gateway and zookeeper-gateway, and for bench topic nats, kafka and " +
+                "kafka-gateway"));
     }
 
     private List<File> jars(final String contender)

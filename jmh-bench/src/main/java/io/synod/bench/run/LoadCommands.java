@@ -122,7 +122,8 @@ final class LoadCommands
     @Command(
         name = "topic",
         description = "Produces to a topic of 16 partitions and consumes it, and measures from the send to the " +
-            "consumer. Compare with --against nats,kafka, or numbered-topic for a producer with a stable identity. " +
+            "consumer. Compare with --against nats,kafka, with kafka-gateway for Synod under Kafka's clients, or " +
+            "with numbered-topic for a producer with a stable identity. " +
             "The report lists each system's settings; --forced makes each fsync before it acknowledges.")
     static final class Topic extends LoadCommand
     {

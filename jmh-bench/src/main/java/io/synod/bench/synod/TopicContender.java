@@ -85,7 +85,7 @@ public sealed class TopicContender implements Contender
         return synod.startMember(withNamedLogs(setup), memberId);
     }
 
-    private static ClusterSetup withNamedLogs(final ClusterSetup setup)
+    public static ClusterSetup withNamedLogs(final ClusterSetup setup)
     {
         final Map<String, String> options = new HashMap<>(setup.options());
         options.put("namedLogs", "true");

@@ -133,25 +133,25 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     {
         final LeaveGroupRequestData data = request.data();
         check(request, data.groupId());
-        final Group group = existing(data.groupId());
         final LeaveGroupResponseData response = new LeaveGroupResponseData();
         if (request.version() < LEAVE_IN_BATCHES)
         {
-            group.leave(data.memberId(), null, term.nowNs());
+            existing(data.groupId()).leave(data.memberId(), null, term.nowNs());
         }
         for (final MemberIdentity member : data.members())
         {
             response.members().add(new MemberResponse().setMemberId(member.memberId())
-                .setGroupInstanceId(member.groupInstanceId()).setErrorCode(leave(group, member).code()));
+                .setGroupInstanceId(member.groupInstanceId()).setErrorCode(leave(data.groupId(), member).code()));
         }
-        return publish(group).thenApply(done -> response);
+        return table.find(data.groupId()).map(group -> publish(group).thenApply(done -> response))
+            .orElseGet(() -> CompletableFuture.completedFuture(response));
     }
 
-    private Errors leave(final Group group, final MemberIdentity member)
+    private Errors leave(final String groupId, final MemberIdentity member)
     {
         try
         {
-            group.leave(member.memberId(), member.groupInstanceId(), term.nowNs());
+            existing(groupId).leave(member.memberId(), member.groupInstanceId(), term.nowNs());
             return Errors.NONE;
         }
         catch (final ApiException ex)

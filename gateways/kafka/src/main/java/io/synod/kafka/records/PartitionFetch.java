@@ -207,7 +207,8 @@ final class PartitionFetch
     PartitionData finish(final Fetch.Context context, final boolean isReadCommitted, final long nowNs)
     {
         final PartitionData data = new PartitionData().setPartitionIndex(request.partition()).setHighWatermark(-1)
-            .setRecords(MemoryRecords.EMPTY).setAbortedTransactions(isReadCommitted ? List.of() : null);
+            .setRecords(MemoryRecords.EMPTY)
+            .setAbortedTransactions(isReadCommitted || partition == null ? List.of() : null);
         if (!hasEnd())
         {
             discard(context);

@@ -219,24 +219,24 @@ public final class ProduceApi implements AutoCloseable
         final Partition partition = part.partitionOrNull();
         final PartitionProduceResponse response =
             new PartitionProduceResponse().setIndex(part.data.index()).setBaseOffset(BatchWriter.UNKNOWN_OFFSET);
-        if (partition != null)
-        {
-            // The Java producer retries UNKNOWN_PRODUCER_ID forever if this is missing.
-            response.setLogStartOffset(
-                leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
-        }
         if (!part.offset.isDone())
         {
             return response.setErrorCode(Errors.REQUEST_TIMED_OUT.code());
         }
         return part.offset.handle((offset, ex) ->
         {
-            if (ex == null)
+            final Errors error = KafkaErrors.of(ex);
+            if (partition != null)
+            {
+                // The Java producer retries UNKNOWN_PRODUCER_ID forever if this is missing.
+                response.setLogStartOffset(
+                    leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
+            }
+            if (error == Errors.NONE)
             {
                 return response.setBaseOffset(offset);
             }
             // librdkafka stops at UNKNOWN_PRODUCER_ID if it has an earlier batch to resend.
-            final Errors error = KafkaErrors.of(ex);
             final boolean isGap = error == Errors.UNKNOWN_PRODUCER_ID && pipeline.interrupted.contains(partition);
             return response.setErrorCode((isGap ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error).code())
                 .setErrorMessage(KafkaErrors.messageOf(ex));

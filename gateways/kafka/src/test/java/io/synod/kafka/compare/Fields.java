@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
@@ -53,7 +52,10 @@ final class Fields
             // The protocol prescribes no order. Each element starts with its name or index.
             final List<?> sorted = elements.stream().sorted(Comparator.comparing(Fields::keyOf)).toList();
             fields.put(path + ".size", "" + sorted.size());
-            IntStream.range(0, sorted.size()).forEach(index -> add(fields, path + "[" + index + "]", sorted.get(index)));
+            for (int index = 0; index < sorted.size(); index++)
+            {
+                add(fields, path + "[" + index + "]", sorted.get(index));
+            }
         }
         else if (value instanceof MemoryRecords records)
         {

@@ -2,7 +2,6 @@
 package io.synod.kafka.compare;
 
 import java.util.ArrayList;
-import org.apache.kafka.common.utils.Utils;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -74,6 +73,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 
 import io.synod.kafka.KafkaCluster;
 import io.synod.kafka.RawKafka;
@@ -178,7 +178,8 @@ final class Script
             last.add(raw.call(request, version, type));
             return Collections.disjoint(Fields.of(last.get(0)).values(), PASSING) && isSettled.test(last.get(0));
         });
-        calls.add(new Call("v" + version + " " + request, ApiKeys.forId(request.apiKey()).name, Fields.of(last.get(0))));
+        final String api = ApiKeys.forId(request.apiKey()).name;
+        calls.add(new Call("v" + version + " " + request, api, Fields.of(last.get(0))));
         return last.get(0);
     }
 
@@ -192,7 +193,8 @@ final class Script
             asked.configs().add(new CreatableTopicConfig().setName("retention.ms").setValue("-1"));
             final CreateTopicsRequestData request = new CreateTopicsRequestData().setValidateOnly(kind == 4);
             request.topics().add(asked);
-            if (call(request, CreateTopicsResponseData.class, 0).topics().iterator().next().errorCode() == 0 && kind != 4)
+            final short error = call(request, CreateTopicsResponseData.class, 0).topics().iterator().next().errorCode();
+            if (error == 0 && !request.validateOnly())
             {
                 partitions.put(topic, count);
             }
@@ -260,9 +262,10 @@ final class Script
             .toArray(Header[]::new))).limit(random.nextInt(1, 4)).toArray(SimpleRecord[]::new);
         final Compression compression = Compression.of(pick(List.of(CompressionType.values()))).build();
         final int sequence = sequences.getOrDefault(name, 0);
-        final boolean isGap = kind == 4 && sequence > 0;
-        final ProduceRequestData fresh = Wire.produce(topic, kind == 0 ? MemoryRecords.withRecords(compression, records) :
-            MemoryRecords.withIdempotentRecords(compression, producerId, (short)0, sequence + (isGap ? 1 : 0), records));
+        final int gap = kind == 4 && sequence > 0 ? 1 : 0;
+        final ProduceRequestData fresh = Wire.produce(topic, kind == 0 ?
+            MemoryRecords.withRecords(compression, records) :
+            MemoryRecords.withIdempotentRecords(compression, producerId, (short)0, sequence + gap, records));
         fresh.topicData().iterator().next().partitionData().get(0).setIndex(partition);
         final ProduceRequestData request = kind == 3 ? lastIdempotent.getOrDefault(name, fresh) : fresh;
         final short error = Wire.only(call(request, ProduceResponseData.class, 0)).errorCode();
