@@ -130,6 +130,9 @@ final class LoadCommands
         @Option(names = "--window", split = ",", description = "Records in flight (default: 1024,1).")
         private List<Integer> windows = List.of(1024, 1);
 
+        @Option(names = "--payload", split = ",", description = "Value sizes in bytes (default: 100).")
+        private List<Integer> payloads = List.of(PAYLOAD);
+
         @Override
         List<String> contenders()
         {
@@ -142,8 +145,8 @@ final class LoadCommands
             require(options.clients == 1,
                 "--clients must be 1, because a client measures the records that it consumes");
             final Profile profile = options.isForced ? Profile.DEFAULT : Profile.WRITTEN;
-            return windows.stream()
-                .map(window -> options.caseOf(options.window(PAYLOAD, window), FailOver.DEFAULT, profile)).toList();
+            return payloads.stream().flatMap(payload -> windows.stream().map(window -> options.window(payload, window)))
+                .map(load -> options.caseOf(load, FailOver.DEFAULT, profile)).toList();
         }
     }
 }
