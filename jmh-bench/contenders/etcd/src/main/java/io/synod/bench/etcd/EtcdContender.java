@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.etcd;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
@@ -18,13 +20,15 @@ public class EtcdContender implements Contender
 {
     /** An option of the setup: the path of the server. */
     private static final String PROGRAM = "etcd.program";
-    private static final String USUAL_PROGRAM = "/usr/bin/etcd";
+    private static final String USUAL_PROGRAM = "etcd";
     private static final int PEER_PORT = 1;
 
     @Override
     public String name()
     {
-        return Files.isExecutable(Path.of(USUAL_PROGRAM)) ? "etcd" : "etcd-not-installed";
+        final boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+            .anyMatch(directory -> Files.isExecutable(Path.of(directory, USUAL_PROGRAM)));
+        return isInstalled ? "etcd" : "etcd-not-installed";
     }
 
     @Override
