@@ -70,7 +70,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             final Recovery recovery = recover(segments, scanned, first);
             final long durablePosition =
-                isEnoughInMemory ? recovery.durablePosition() : forceAnew(scanned, recovery.tailPosition());
+                isEnoughInMemory ? recovery.durablePosition() : forceAgain(scanned, recovery.tailPosition());
             mark.begin(durablePosition, storage.bootId(), config.durability());
             share(segments, first, recovery.tailPosition());
             return new MappedJournal(this, segments, recovery.tailPosition(), recovery.damagedBodies, config);
@@ -251,15 +251,15 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
      * Rewrites and syncs all records after the last position known to be durable. They may exist only in the page
      * cache, and after a failed fsync the operating system even considers their pages clean.
      */
-    private long forceAnew(final SegmentView segments, final long tailPosition)
+    private long forceAgain(final SegmentView segments, final long tailPosition)
     {
         // A clean shutdown has synced everything. The mark must stay clean, in case this startup fails.
         if (!mark.isClean())
         {
             final long from = Math.max(firstPosition(identity, mark), mark.durablePosition());
             mark.forcing();
-            segments.forceHeadersAnew(from);
-            segments.forceAnew(from, tailPosition);
+            segments.forceHeadersAgain(from);
+            segments.forceAgain(from, tailPosition);
         }
         return tailPosition;
     }

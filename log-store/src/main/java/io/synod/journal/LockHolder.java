@@ -28,7 +28,7 @@ final class LockHolder
         {
             return holderOf(Files.readAllLines(LOCKS), Files.getAttribute(file, "unix:ino").toString());
         }
-        catch (final IOException | UnsupportedOperationException | IllegalArgumentException notTold)
+        catch (final IOException | UnsupportedOperationException | IllegalArgumentException unavailable)
         {
             return OptionalLong.empty();
         }

@@ -107,7 +107,8 @@ final class SegmentDescriptor
     /**
      * Returns whether a file is this incarnation's segment at this position, and {@code end} is within its full length.
      */
-    static boolean holds(final UnsafeBuffer file, final long incarnationDigest, final long basePosition, final int end)
+    static boolean matches(
+        final UnsafeBuffer file, final long incarnationDigest, final long basePosition, final int end)
     {
         return file.capacity() >= HEADER_LENGTH && incarnationOf(file).digest() == incarnationDigest &&
             file.getLong(BASE_POSITION_OFFSET, LITTLE_ENDIAN) == basePosition && end <= file.getInt(12, LITTLE_ENDIAN);

@@ -159,7 +159,7 @@ final class SegmentView implements AutoCloseable
     }
 
     /** Forces a range of positions, whether or not the operating system considers its pages clean. */
-    void forceAnew(final long from, final long limit)
+    void forceAgain(final long from, final long limit)
     {
         long position = from;
         while (position < limit)
@@ -172,7 +172,7 @@ final class SegmentView implements AutoCloseable
     }
 
     /** Rewrites and syncs the segment headers from a position on, which {@link Durability#WRITTEN} leaves unsynced. */
-    void forceHeadersAnew(final long from)
+    void forceHeadersAgain(final long from)
     {
         for (Segment segment = at(from); segment != null; segment = after(segment))
         {

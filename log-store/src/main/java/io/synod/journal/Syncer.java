@@ -295,7 +295,7 @@ public final class Syncer
         refuseAfterFailure();
         final long from = Math.max(Math.min(durable.getPlain(), sharedFrom), files.firstPosition());
         isFailed = true;
-        segments.forceHeadersAnew(from);
+        segments.forceHeadersAgain(from);
         isFailed = false;
         force(from, tail.getAcquire());
         storeMark();

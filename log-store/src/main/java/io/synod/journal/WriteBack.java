@@ -83,7 +83,7 @@ final class WriteBack
     static List<Piece> piecesOf(final UnsafeBuffer segment, final List<Piece> ofGroup)
     {
         return ofGroup.stream()
-            .filter(piece -> SegmentDescriptor.holds(
+            .filter(piece -> SegmentDescriptor.matches(
                 segment, piece.incarnationDigest(), piece.basePosition(), piece.end()))
             .toList();
     }

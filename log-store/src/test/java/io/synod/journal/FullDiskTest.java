@@ -206,7 +206,7 @@ final class FullDiskTest
     {
         final BlockStorage storage = new BlockStorage();
         final MappedJournal journal = openOnFullDisk(storage);
-        storage.tellRoom();
+        storage.reportSpace();
         storage.room(3L * Journals.SEGMENT_LENGTH + 4000);
         journal.syncer().leave(5000);
 
@@ -228,7 +228,7 @@ final class FullDiskTest
     {
         final BlockStorage storage = new BlockStorage();
         final MappedJournal journal = openOnFullDisk(storage);
-        storage.tellRoom();
+        storage.reportSpace();
         // A journal can begin where there is a state.
         final int inFirstFile = Journals.SEGMENT_LENGTH / BODY_LENGTH;
         for (int slot = 1; slot <= inFirstFile; slot++)

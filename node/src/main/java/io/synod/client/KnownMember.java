@@ -11,7 +11,7 @@ final class KnownMember
 
     final int memberId;
     boolean isServing;
-    boolean isSessionTold;
+    boolean isSessionReported;
     /** Whether the member last reported that it accepts no more clients. */
     boolean isRefusing;
     boolean knowsPositions;

@@ -191,12 +191,12 @@ public final class Members
             return 0;
         }
         // Immediately after connecting: the session may be about to expire, or the response reports that it has.
-        final boolean isDue = sessionId != 0 && !member.isSessionTold ||
+        final boolean isDue = sessionId != 0 && !member.isSessionReported ||
             pace.isKeepAliveDue(member.keepAliveSentNs, nowNs);
         if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
         {
             member.keepAliveSentNs = pace.keepAliveSentNs(nowNs);
-            member.isSessionTold |= sessionId != 0;
+            member.isSessionReported |= sessionId != 0;
             return 1;
         }
         return 0;
@@ -236,7 +236,7 @@ public final class Members
             member.isServing = true;
             member.soughtSinceNs = KnownMember.LONG_AGO;
             member.keepAliveSentNs = nowNs;
-            member.isSessionTold = false;
+            member.isSessionReported = false;
             changes += memberId == leader ? 1 : 0;
         }
         member.decidedSequence = state.decidedSequence();

@@ -48,7 +48,7 @@ final class ReplyWindow
             isWanted = true;
             isAnswered = new boolean[maxRequests];
             through = lastRequest;
-            tellSender();
+            updateSender();
         }
     }
 
@@ -56,10 +56,10 @@ final class ReplyWindow
     void expect(final long requestId)
     {
         expected = requestId;
-        tellSender();
+        updateSender();
     }
 
-    private void tellSender()
+    private void updateSender()
     {
         sender.answeredThrough(through, expected > through ? lengths.limit() : Integer.MAX_VALUE);
     }
@@ -100,7 +100,7 @@ final class ReplyWindow
             through++;
             isAnswered[indexOf(through)] = false;
         }
-        tellSender();
+        updateSender();
         return true;
     }
 

@@ -177,7 +177,7 @@ final class RequestSender
     private boolean isWorthSending()
     {
         return window.size() == 1 || members.leader() != Members.NOBODY && nextToSend < window.nextRequestId() &&
-            window.holds(nextToSend, links.maxBatchLength(members.leader()));
+            window.hasBytes(nextToSend, links.maxBatchLength(members.leader()));
     }
 
     /**

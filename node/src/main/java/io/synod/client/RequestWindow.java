@@ -284,7 +284,7 @@ final class RequestWindow
     }
 
     /** Whether the requests from this one on total at least this many bytes. */
-    boolean holds(final long requestId, final int length)
+    boolean hasBytes(final long requestId, final int length)
     {
         return tailPosition - positions[(int)requestId & requestMask] >= length;
     }

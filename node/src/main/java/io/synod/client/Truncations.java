@@ -13,7 +13,7 @@ final class Truncations
     private final Members members;
     private final long memberTimeoutNs;
     private final long[] firstSequences = new long[Ballot.MAX_MEMBER_ID + 1];
-    private long told = MemberSet.EMPTY;
+    private long reporters = MemberSet.EMPTY;
     /** Since when all members that serve this client have lacked the wanted command. */
     private long waitingSinceNs;
 
@@ -27,7 +27,7 @@ final class Truncations
     void onTruncated(final int memberId, final long firstSequence, final long nowNs)
     {
         firstSequences[memberId] = firstSequence;
-        told = MemberSet.with(told, memberId);
+        reporters = MemberSet.with(reporters, memberId);
         waitingSinceNs = nowNs;
     }
 
@@ -44,7 +44,7 @@ final class Truncations
     private long membersThatTruncated(final long sequence)
     {
         long without = MemberSet.EMPTY;
-        for (int id = MemberSet.first(told); id != MemberSet.NOBODY; id = MemberSet.next(told, id))
+        for (int id = MemberSet.first(reporters); id != MemberSet.NOBODY; id = MemberSet.next(reporters, id))
         {
             if (firstSequences[id] > sequence)
             {

@@ -207,9 +207,9 @@ public final class Diagnosis
                 "compare its id and address in --members with its own options; a member before 0.1.0 cannot " +
                     "respond through NAT or a firewall"));
         }
-        else if (probes.standsStill(answer))
+        else if (probes.isStalled(answer))
         {
-            symptoms.add(Probes.standStill(who));
+            symptoms.add(Probes.stalled(who));
         }
         else if (!answer.isThere())
         {

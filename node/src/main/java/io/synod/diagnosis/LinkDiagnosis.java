@@ -92,8 +92,8 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
             final MemberStatus.Peer own = peer(listener.status(), id(listener));
             return own != null && MemberSet.contains(own.hears(), speakerId);
         }
-        final MemberStatus.Peer told = peer(speaker.status(), id(listener));
-        return told != null && told.isHeard() && MemberSet.contains(told.hears(), speakerId);
+        final MemberStatus.Peer reported = peer(speaker.status(), id(listener));
+        return reported != null && reported.isHeard() && MemberSet.contains(reported.hears(), speakerId);
     }
 
     private static MemberStatus.Peer peer(final MemberStatus status, final int memberId)

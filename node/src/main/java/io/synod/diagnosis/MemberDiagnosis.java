@@ -42,8 +42,8 @@ final class MemberDiagnosis
                 alarm.kind() == AlarmKind.LOW_ROOM && StatusWords.isDiskFull(now);
             if (alarm.kind() != AlarmKind.ERRORS && !isSaidByAnother)
             {
-                final String hold = alarm.kind() == AlarmKind.DISK_FULL ? logHold() : "";
-                symptoms.add(symptom(who, new Alarm(alarm.kind(), alarm.ageMs(), alarm.cause() + hold), lag));
+                final String blocker = alarm.kind() == AlarmKind.DISK_FULL ? truncationBlocker() : "";
+                symptoms.add(symptom(who, new Alarm(alarm.kind(), alarm.ageMs(), alarm.cause() + blocker), lag));
             }
         }
         final boolean isDiskToBlame = isDiskToBlame();
@@ -79,7 +79,7 @@ final class MemberDiagnosis
     }
 
     /** Why the log is not truncated: the cause of {@link AlarmKind#LOW_ROOM}, from its first semicolon. */
-    private String logHold()
+    private String truncationBlocker()
     {
         return now.alarms.stream()
             .filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM && alarm.cause().contains("; "))
@@ -96,9 +96,9 @@ final class MemberDiagnosis
 
     private void lookAtDisk()
     {
-        final boolean hasStood = before != null && now.durablePosition == before.durablePosition &&
+        final boolean hasStalled = before != null && now.durablePosition == before.durablePosition &&
             before.durablePosition < before.tailPosition;
-        if (hasStood)
+        if (hasStalled)
         {
             symptoms.add(new Symptom(
                 "the disk of " + who + " is stalled: " + StatusWords.bytes(now.tailPosition - now.durablePosition) +

@@ -85,7 +85,7 @@ public final class Probes
         }
     }
 
-    static Symptom standStill(final String who)
+    static Symptom stalled(final String who)
     {
         return new Symptom(
             who + " does not answer, but its machine does",
@@ -96,7 +96,7 @@ public final class Probes
     }
 
     /** Whether a member is silent, although its host is reachable and does not report the port as closed. */
-    boolean standsStill(final MemberAnswer answer)
+    boolean isStalled(final MemberAnswer answer)
     {
         return silentOnMachinesThatAnswer.contains(answer.address().memberId());
     }

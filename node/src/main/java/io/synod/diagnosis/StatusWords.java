@@ -13,11 +13,11 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.transport.client.AlarmKind;
-import io.synod.transport.client.LogHold;
 import io.synod.transport.client.LogSize;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.client.TruncationBlocker;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
@@ -32,7 +32,8 @@ public final class StatusWords
     }
 
     /** Prints a warning if the cluster is open to the whole network, and a hint about keys if no member answers. */
-    public static void tellOfKeys(final String keys, final List<? extends MemberAnswer> answers, final PrintWriter out)
+    public static void printKeyAdvice(
+        final String keys, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
         if (answers.stream().allMatch(answer -> answer.status() == null && !answer.isThere()))
         {
@@ -110,13 +111,13 @@ public final class StatusWords
     }
 
     /** Why a log is not being truncated; the bare code if it comes from a later release. */
-    public static String hold(final long code)
+    public static String blocker(final long code)
     {
-        if (code < 0 || code >= LogHold.values().length)
+        if (code < 0 || code >= TruncationBlocker.values().length)
         {
             return number(code);
         }
-        final String reason = LogHold.of(code).reason();
+        final String reason = TruncationBlocker.of(code).reason();
         return reason.isEmpty() ? "-" : reason;
     }
 

@@ -17,7 +17,7 @@ final class Feed
     private final int maxPartLength;
     private final Entry entry = new Entry();
     private int partOffset;
-    private long toldNs;
+    private long reportedNs;
     private final boolean hasCredit;
     /** In {@link SubscriptionCredit} bytes. */
     private long spent;
@@ -60,7 +60,7 @@ final class Feed
             {
                 return sent;
             }
-            toldNs = nowNs;
+            reportedNs = nowNs;
             sent++;
             spent += SubscriptionCredit.costOf(length);
             partOffset += length;
@@ -74,7 +74,7 @@ final class Feed
         if (sent == 0 && spent < byteLimit && !isTruncated() && isHeartbeatDue(nowNs, heartbeatNs) &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
-            toldNs = nowNs;
+            reportedNs = nowNs;
             // The feeder of a named log is visited often only while it reports work.
             return hasCredit ? 1 : 0;
         }
@@ -85,7 +85,8 @@ final class Feed
     private boolean isHeartbeatDue(final long nowNs, final long heartbeatNs)
     {
         return hasCredit ?
-            Math.floorDiv(nowNs, heartbeatNs) != Math.floorDiv(toldNs, heartbeatNs) : nowNs - toldNs >= heartbeatNs;
+            Math.floorDiv(nowNs, heartbeatNs) != Math.floorDiv(reportedNs, heartbeatNs) :
+            nowNs - reportedNs >= heartbeatNs;
     }
 
     /** Whether the next command is truncated, so that no more can be sent. */

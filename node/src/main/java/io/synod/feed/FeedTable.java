@@ -35,7 +35,7 @@ public final class FeedTable
         private final long connectionId;
         private final CommandsOutbox outbox;
         private final List<Feed> feeds = new ArrayList<>(1);
-        private long truncatedToldNs = LONG_AGO;
+        private long truncatedReportedNs = LONG_AGO;
 
         private OfClient(final long connectionId, final CommandsOutbox outbox)
         {
@@ -161,7 +161,7 @@ public final class FeedTable
             {
                 final Feed feed = client.feeds.get(k);
                 sent += feed.work(decidedThrough, PARTS_PER_TURN, nowNs, heartbeatNs);
-                if (feed.isTruncated() && tellTruncated(client, feed, nowNs))
+                if (feed.isTruncated() && reportTruncated(client, feed, nowNs))
                 {
                     client.feeds.remove(k);
                     feedCount--;
@@ -180,13 +180,13 @@ public final class FeedTable
      * Notifies a client that a subscription ends because its next command is truncated. Repeats are rate-limited,
      * because clients of older releases resubscribe immediately.
      */
-    private boolean tellTruncated(final OfClient client, final Feed feed, final long nowNs)
+    private boolean reportTruncated(final OfClient client, final Feed feed, final long nowNs)
     {
-        if (nowNs - client.truncatedToldNs < heartbeatNs || !feed.sendTruncated())
+        if (nowNs - client.truncatedReportedNs < heartbeatNs || !feed.sendTruncated())
         {
             return false;
         }
-        client.truncatedToldNs = nowNs;
+        client.truncatedReportedNs = nowNs;
         return true;
     }
 

@@ -7,7 +7,7 @@ public abstract class UsedHandle implements Handle
     protected final UseLock use = new UseLock();
 
     /** Releases the resources. Called once, and never during a use. */
-    protected abstract void letGo();
+    protected abstract void releaseResources();
 
     protected final void endUse()
     {
@@ -27,14 +27,15 @@ public abstract class UsedHandle implements Handle
     }
 
     /**
-     * Calls {@link #letGo} with the interrupt flag cleared, so that it still ends its session and saves its position.
+     * Calls {@link #releaseResources} with the interrupt flag cleared, so that it still ends its session and saves its
+     * position.
      */
     protected final void release()
     {
         final boolean wasInterrupted = Thread.interrupted();
         try
         {
-            letGo();
+            releaseResources();
         }
         finally
         {

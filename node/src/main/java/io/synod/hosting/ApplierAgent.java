@@ -58,7 +58,7 @@ public final class ApplierAgent implements Agent
     private final ReentrantLock turn = new ReentrantLock();
     /** False before the start, during a turn, and after one that has ended with an exception. */
     private boolean isReady;
-    private long toldSequence;
+    private long sentSequence;
     private long changedNs;
     private boolean isPeerReported;
     private boolean hasNewDigests;
@@ -147,7 +147,7 @@ public final class ApplierAgent implements Agent
     /** Digests from before the snapshot are unknown, so they are not sent. */
     private void onRestored()
     {
-        toldSequence = Math.max(toldSequence, history.restoredThrough());
+        sentSequence = Math.max(sentSequence, history.restoredThrough());
         onApplied.accept(history.lastSequence());
     }
 
@@ -200,7 +200,7 @@ public final class ApplierAgent implements Agent
         }
         final boolean isChanged = onApplied(before, decided);
         outbox.wakeReplica();
-        final int told = mailbox.inbox().read(onMessage);
+        final int received = mailbox.inbox().read(onMessage);
         if (hasNewDigests)
         {
             hasNewDigests = false;
@@ -208,7 +208,7 @@ public final class ApplierAgent implements Agent
         }
         final long nowNs = clock.nanoTime();
         mailbox.tables().work(machine, nowNs);
-        return applied + (isChanged ? 1 : 0) + told + tellDigests(nowNs);
+        return applied + (isChanged ? 1 : 0) + received + sendDigests(nowNs);
     }
 
     private boolean onApplied(final long before, final long decided)
@@ -259,11 +259,11 @@ public final class ApplierAgent implements Agent
     }
 
     /** Sends digests to the other members: whenever a window is full, or when no command has come for a while. */
-    private int tellDigests(final long nowNs)
+    private int sendDigests(final long nowNs)
     {
         final long last = history.lastSequence();
-        final long nextFull = (toldSequence / WINDOW + 1) * WINDOW;
-        final boolean isQuiet = last > toldSequence && nowNs - changedNs >= QUIET_NS;
+        final long nextFull = (sentSequence / WINDOW + 1) * WINDOW;
+        final boolean isQuiet = last > sentSequence && nowNs - changedNs >= QUIET_NS;
         final long through = nextFull <= last ? nextFull : isQuiet ? last : 0;
         if (through == 0)
         {
@@ -279,7 +279,7 @@ public final class ApplierAgent implements Agent
         if (!history.has(through - count + 1) ||
             outbox.putDigests(scratch, DigestMessage.write(scratch, through, count, windowDigests)))
         {
-            toldSequence = through;
+            sentSequence = through;
         }
         return 1;
     }

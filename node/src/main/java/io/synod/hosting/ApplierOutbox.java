@@ -49,7 +49,8 @@ final class ApplierOutbox implements ReplySink
     private final Sleeper replica;
     private final Sleeper applier;
     /** Handles a message on the replica thread. */
-    private ControlledMessageHandler host = (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
+    private ControlledMessageHandler directHandler =
+        (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
     /** Whether the replica thread is applying commands. */
     private boolean isOnReplica;
     /** Whether there are messages for which the replica thread has not been woken. */
@@ -95,7 +96,7 @@ final class ApplierOutbox implements ReplySink
     private boolean trySend()
     {
         if (waitingType == RESULT && ring.isEmpty() &&
-            host.onMessage(RESULT, waiting, 0, waitingLength) != ControlledMessageHandler.Action.ABORT)
+            directHandler.onMessage(RESULT, waiting, 0, waitingLength) != ControlledMessageHandler.Action.ABORT)
         {
             waitingLength = 0;
         }
@@ -229,9 +230,9 @@ final class ApplierOutbox implements ReplySink
     // Called by the replica's thread.
 
     /** Sets what sends the replies to short commands, on the replica's thread. */
-    void host(final ControlledMessageHandler newHost)
+    void directHandler(final ControlledMessageHandler handler)
     {
-        host = newHost;
+        directHandler = handler;
     }
 
     /** Sets the first command whose reply this member sends; {@link #NEVER} while it does not lead. */

@@ -20,8 +20,8 @@ public final class HostedMailbox implements HostedSnapshots
     private volatile long appliedThrough;
     private volatile boolean isUnsupported;
     /** Whether a state is being written that later commands would change. */
-    private volatile boolean isHeld;
-    private volatile boolean isHeldByWriting;
+    private volatile boolean isBlocked;
+    private volatile boolean isBlockedByWriting;
 
     HostedMailbox(final Sleeper applier)
     {
@@ -50,9 +50,9 @@ public final class HostedMailbox implements HostedSnapshots
     }
 
     @Override
-    public boolean isHeldByWriting()
+    public boolean isBlockedByWriting()
     {
-        return isHeldByWriting;
+        return isBlockedByWriting;
     }
 
     @Override
@@ -71,7 +71,7 @@ public final class HostedMailbox implements HostedSnapshots
     /** Whether there is nothing to do for snapshots. */
     boolean isQuiet()
     {
-        return wantedSlot == NONE && restoredSlot == NONE && !isHeld;
+        return wantedSlot == NONE && restoredSlot == NONE && !isBlocked;
     }
 
     // Called by the thread that writes snapshots.
@@ -79,7 +79,7 @@ public final class HostedMailbox implements HostedSnapshots
     @Override
     public void onWritten()
     {
-        isHeld = false;
+        isBlocked = false;
         applier.wake();
     }
 
@@ -96,14 +96,14 @@ public final class HostedMailbox implements HostedSnapshots
     {
         wantedSlot = NONE;
         isUnsupported = state == null;
-        isHeldByWriting = state != null && !state.isFrozen();
-        isHeld = isHeldByWriting;
+        isBlockedByWriting = state != null && !state.isFrozen();
+        isBlocked = isBlockedByWriting;
         taken.set(state);
     }
 
-    boolean isHeld()
+    boolean isBlocked()
     {
-        return isHeld;
+        return isBlocked;
     }
 
     /** The slot of a snapshot that the machine must restore, once; {@link #NONE} if there is none. */

@@ -43,7 +43,7 @@ public final class MachineHost
      */
     private final long firstReplied;
     private final PendingQueries queries;
-    private int toldEpoch;
+    private int reportedEpoch;
     private long tickedNs;
     private long tickedBallot = Ballot.NONE;
     private long tickedSlot;
@@ -71,8 +71,8 @@ public final class MachineHost
         this.group = group;
         memberId = identity.memberId();
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), this::onAnswer, clock);
-        outbox.host(onMessage);
-        tellMembers();
+        outbox.directHandler(onMessage);
+        updateMembers();
         encoder = new DigestEncoder(identity, sink);
         adapter = new DigestAdapter(identity, mailbox.inbox()::putPeersDigests);
     }
@@ -119,7 +119,7 @@ public final class MachineHost
     /** Sends the machine's answers, and proposes a tick if a timer is due. Call this before the replica's iteration. */
     public int work(final long nowNs)
     {
-        tellMembers();
+        updateMembers();
         final int workCount = outbox.read(onMessage) + queries.begin();
         if (outbox.awaitedTimeNs() <= replica.timeNs() && nowNs - tickedNs >= TICK_INTERVAL_NS && !isTickUndecided())
         {
@@ -157,11 +157,11 @@ public final class MachineHost
     }
 
     /** Updates the member count, because digests are compared among the current members. */
-    private void tellMembers()
+    private void updateMembers()
     {
-        if (group.epoch() != toldEpoch)
+        if (group.epoch() != reportedEpoch)
         {
-            toldEpoch = group.epoch();
+            reportedEpoch = group.epoch();
             mailbox.inbox().memberCount(MemberSet.size(group.membership().members()));
         }
     }

@@ -56,7 +56,7 @@ record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mail
      */
     boolean begin()
     {
-        if (mailbox.isHeld())
+        if (mailbox.isBlocked())
         {
             return false;
         }

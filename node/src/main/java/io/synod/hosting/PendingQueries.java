@@ -24,7 +24,7 @@ final class PendingQueries
     /** The total size of waiting queries. */
     private static final int MAX_BYTES = 16 << 20;
     /** The total size of answers that are held back. */
-    private static final int MAX_HELD_BYTES = 4 << 20;
+    private static final int MAX_RETAINED_BYTES = 4 << 20;
 
     /** How many query objects are kept for reuse. Large ones are not kept. */
     private static final int MAX_SPARE = 1 << 12;
@@ -48,7 +48,7 @@ final class PendingQueries
     private final ArrayDeque<PendingQuery> ready = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> spare = new ArrayDeque<>();
     private long waitingBytes;
-    private long heldBytes;
+    private long retainedBytes;
     private long sweptNs;
     private int passed;
 
@@ -141,7 +141,7 @@ final class PendingQueries
     private void keep(
         final PendingQuery query, final long result, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (heldBytes + length > MAX_HELD_BYTES)
+        if (retainedBytes + length > MAX_RETAINED_BYTES)
         {
             // Drop the answer, and run the query again after the confirmation.
             early.remove(query.key());
@@ -150,7 +150,7 @@ final class PendingQueries
         else
         {
             query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));
-            heldBytes += length;
+            retainedBytes += length;
         }
     }
 
@@ -316,7 +316,7 @@ final class PendingQueries
     private void free(final PendingQuery query)
     {
         waitingBytes -= query.bytes.capacity();
-        heldBytes -= query.forgetReply();
+        retainedBytes -= query.forgetReply();
         if (query.isSpare() && spare.size() < MAX_SPARE)
         {
             spare.add(query);

@@ -30,7 +30,7 @@ final class NamedLogNumbers
     {
     }
 
-    static void visitTotals(final NamedLogsStatus status, final LogHost host, final MetricVisitor out)
+    static void visitTotals(final NamedLogsStatus status, final LogHost manager, final MetricVisitor out)
     {
         gauge("synod_named_logs", "Named logs in the cluster.", status.logs(), out);
         gauge("synod_named_logs_moving", "Named logs that are being created or moved.", status.moving(), out);
@@ -38,7 +38,7 @@ final class NamedLogNumbers
             status.troubled(), out);
         gauge("synod_named_replicas", "Replicas of named logs on this member.", status.replicas(), out);
         gauge("synod_named_replicas_limit", "Replicas that fit this member's heap, if their states are small.",
-            host.heap().maxReplicas(), out);
+            manager.heap().maxReplicas(), out);
         gauge("synod_named_leaders", "Named logs that this member leads.", status.leaders(), out);
         gauge("synod_named_subscriptions", "Subscriptions to named logs.", status.subscriptions(), out);
         gauge("synod_named_files_bytes", "Size of the journals and snapshots of named logs.", status.bytes(), out);
@@ -51,10 +51,10 @@ final class NamedLogNumbers
         out.begin(COUNTER, "synod_named_commands_total", "Commands for named logs received from clients.");
         out.add(Map.of(), status.commands());
         gauge("synod_named_detached_threads", "Threads that a slow or stuck state machine of a named log occupies.",
-            host.threads().appliers().detachedThreads(), out);
+            manager.threads().appliers().detachedThreads(), out);
         out.begin(COUNTER, "synod_named_errors_total", "Errors in named logs that did not stop a replica.");
-        out.add(Map.of(), host.threads().errors());
-        visitProblems(status, host.nodes().placement(), out);
+        out.add(Map.of(), manager.threads().errors());
+        visitProblems(status, manager.nodes().placement(), out);
     }
 
     private static void visitProblems(
@@ -113,11 +113,11 @@ final class NamedLogNumbers
     }
 
     /** The labels contain names, so the caller must check access. */
-    static void visitEach(final LogHost host, final NamedLogsStatus status, final MetricVisitor out)
+    static void visitEach(final LogHost manager, final NamedLogsStatus status, final MetricVisitor out)
     {
         // A log that was created again may still have its former replica here. The newer id comes last.
         final Map<String, HostedLog> byName = new TreeMap<>();
-        host.logs().forEach(log -> byName.put(log.plan().name(), log));
+        manager.logs().forEach(log -> byName.put(log.plan().name(), log));
         for (final Metric metric : OF_EACH)
         {
             out.begin(metric.unit() == Metric.Unit.TOTAL ? COUNTER : GAUGE,

@@ -25,14 +25,14 @@ import io.synod.retention.Survivor;
  */
 public final class LogSalvage
 {
-    private final LogHost host;
+    private final LogHost manager;
     private final HostContext context;
     private final LogDirectories directories;
     private final Set<Integer> leftovers = new ConcurrentSkipListSet<>();
 
-    LogSalvage(final LogHost host, final HostContext context, final LogDirectories directories)
+    LogSalvage(final LogHost manager, final HostContext context, final LogDirectories directories)
     {
-        this.host = host;
+        this.manager = manager;
         this.context = context;
         this.directories = directories;
     }
@@ -41,7 +41,7 @@ public final class LogSalvage
     void findLeftovers() throws IOException
     {
         leftovers.addAll(directories.idsSetAside());
-        directories.allIds().stream().filter(id -> host.log(id) == null).forEach(leftovers::add);
+        directories.allIds().stream().filter(id -> manager.log(id) == null).forEach(leftovers::add);
     }
 
     /** The logs that have a directory which was set aside, or whose plan could not be read at startup. */
@@ -53,8 +53,8 @@ public final class LogSalvage
     /** Closes a hosted replica, and renames its directory. */
     public CompletableFuture<Void> setAside(final int id, final String cause)
     {
-        final String name = host.log(id).plan().name();
-        return host.remove(id, () ->
+        final String name = manager.log(id).plan().name();
+        return manager.remove(id, () ->
         {
             directories.setAside(id);
             leftovers.add(id);
@@ -78,7 +78,7 @@ public final class LogSalvage
             try
             {
                 directories.deleteSetAside(id);
-                if (host.log(id) == null)
+                if (manager.log(id) == null)
                 {
                     directories.delete(id);
                 }
@@ -87,7 +87,7 @@ public final class LogSalvage
             {
                 context.reports().accept(ex);
             }
-        }, host.threads().disk);
+        }, manager.threads().disk);
     }
 
     /** Reads a replica's files on a disk thread, even while it runs. */
@@ -103,7 +103,7 @@ public final class LogSalvage
             {
                 throw new UncheckedIOException(ex);
             }
-        }, host.threads().disk);
+        }, manager.threads().disk);
     }
 
     /**
@@ -114,7 +114,7 @@ public final class LogSalvage
      */
     public CompletableFuture<Void> continueAlone(final LogPlan plan, final int epoch)
     {
-        return host.reopen(plan, () ->
+        return manager.reopen(plan, () ->
         {
             directories.finishRebuild(plan.id());
             if (!isRestoredWith(plan.id(), epoch))

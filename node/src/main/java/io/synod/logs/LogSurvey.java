@@ -66,7 +66,7 @@ public final class LogSurvey implements Runnable
     {
     }
 
-    private final LogHost host;
+    private final LogHost manager;
     private final LongFunction<CatalogView> catalog;
     private final LogEvents events;
     private final ReplicaLags replicaLags = new ReplicaLags();
@@ -78,9 +78,9 @@ public final class LogSurvey implements Runnable
 
     /** {@code catalog} takes the time, and {@code logger} writes a line to the member's log. */
     public LogSurvey(
-        final LogHost host, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
+        final LogHost manager, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
     {
-        this.host = host;
+        this.manager = manager;
         this.catalog = catalog;
         events = new LogEvents(logger);
     }
@@ -105,11 +105,11 @@ public final class LogSurvey implements Runnable
         {
             surveyedNs = nowNs;
             final CatalogView view = catalog.apply(nowNs);
-            final NamedLogsStatus before = host.nodes().namedLogs();
+            final NamedLogsStatus before = manager.nodes().namedLogs();
             survey(view, nowNs);
             unreadiness = view.unreadiness;
             final boolean isQuiet = view.unreadiness.isEmpty() && leaderlessSinceNs.isEmpty() &&
-                before.equals(host.nodes().namedLogs());
+                before.equals(manager.nodes().namedLogs());
             final long perLogNs = isQuiet ? QUIET_INTERVAL_PER_LOG_NS : INTERVAL_PER_LOG_NS;
             intervalNs = Math.max(INTERVAL_NS, Math.min(MAX_INTERVAL_NS, view.logs.size() * perLogNs));
         }
@@ -117,7 +117,7 @@ public final class LogSurvey implements Runnable
 
     private void survey(final CatalogView view, final long nowNs)
     {
-        final List<HostedLog> all = host.logs();
+        final List<HostedLog> all = manager.logs();
         final List<HostedLog> running = all.stream().filter(log -> log.takesPart() && log.fault() == null).toList();
         final List<HostedLog> open = running.stream().filter(log -> log.plan().id() != LogPlan.CATALOG).toList();
         final List<LogNote> troubles = troubles(view, all, running, nowNs);
@@ -131,9 +131,9 @@ public final class LogSurvey implements Runnable
                 log.plan().name(), lag.getKey(), Math.max(0, lag.getValue()))));
         final Stream<LogNote> stops = led.stream().flatMap(log -> log.stoppedPartitions().entrySet().stream()
             .map(stop -> new LogNote(LogNote.Kind.READER_STOPPED, log.plan().name(), stop.getKey(), stop.getValue())));
-        host.nodes().placement(new PlacementStatus(view.zones, view.risks, sizes(open),
+        manager.nodes().placement(new PlacementStatus(view.zones, view.risks, sizes(open),
             open.stream().mapToLong(log -> Math.max(0, log.metrics().get(Metric.DISK_GROWTH))).sum()));
-        host.nodes().namedLogs(new NamedLogsStatus(view.logs.size(),
+        manager.nodes().namedLogs(new NamedLogsStatus(view.logs.size(),
             (int)view.logs.stream().filter(log -> !log.isSettled).count(), open.size(), led.size(), troubles.size(),
             (int)sum(open, Metric.SUBSCRIPTIONS), commands.get(),
             sum(open, Metric.JOURNAL_BYTES) + sum(open, Metric.SNAPSHOT_BYTES),
@@ -146,20 +146,20 @@ public final class LogSurvey implements Runnable
         final CatalogView view, final List<HostedLog> all, final List<HostedLog> running, final long nowNs)
     {
         final List<LogNote> notes = new ArrayList<>(view.notes);
-        final String refusal = host.heap().refusalOfReplica(false);
+        final String refusal = manager.heap().refusalOfReplica(false);
         view.logs.stream().filter(log -> log.isMissing && refusal != null)
             .forEach(log -> notes.add(new LogNote(LogNote.Kind.ALARM, log.name, refusal, 0)));
         final Map<Integer, Long> leaderless = new HashMap<>();
         all.stream().map(log -> troubleOf(log, nowNs, leaderless)).filter(Objects::nonNull).forEach(notes::add);
         leaderlessSinceNs = leaderless;
         lookAtLags(running, notes, nowNs);
-        if (host.threads().appliers.isExhausted())
+        if (manager.threads().appliers.isExhausted())
         {
             notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +
                 " threads for state machines are stuck, so no other state machine of a named log runs: drop the " +
                 "stuck logs, and restart the member", 0));
         }
-        else if (host.threads().snapshots.isExhausted())
+        else if (manager.threads().snapshots.isExhausted())
         {
             notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all threads for snapshots are stuck, " +
                 "so no other named log takes a snapshot: drop the stuck logs, and restart the member", 0));

@@ -45,7 +45,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     void start(final Member opened, final MemberDuty openedDuty)
     {
         member = opened;
-        openedDuty.stand(standing());
+        openedDuty.enableStandingHeartbeats(standing());
         duty = openedDuty;
         wake();
     }

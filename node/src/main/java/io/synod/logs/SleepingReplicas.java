@@ -107,7 +107,7 @@ public final class SleepingReplicas
         }
     }
 
-    private final class PulseHost implements Pulses.Host
+    private final class PulseHost implements Pulses.Owner
     {
         @Override
         public boolean sendPulse(final int to, final Pulse pulse)

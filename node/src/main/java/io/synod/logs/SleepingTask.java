@@ -33,7 +33,7 @@ public abstract class SleepingTask extends Task
     /** After a step without work: for how long no step is needed, as in {@link Replica#restNs}. */
     protected abstract long restNs();
 
-    /** What {@link Replica#stand} needs. */
+    /** What {@link Replica#enableStandingHeartbeats} needs. */
     public final StandingLinks standing()
     {
         return standing;

@@ -178,12 +178,12 @@ public final class Applier
         digests.onApplied(sequence, machineDigest ^ skippedDigest);
         if (!isAnswered)
         {
-            tell(NOTHING, 0, 0);
+            sendResult(NOTHING, 0, 0);
         }
     }
 
     /** A client that has asked for answers gets all of them, including those from before this member led. */
-    private void tell(final DirectBuffer buffer, final int offset, final int length)
+    private void sendResult(final DirectBuffer buffer, final int offset, final int length)
     {
         final long session = batch.sessionId();
         if (answers.add(session, batch.requestId(), batch.sequence(), buffer, offset, length))
@@ -278,7 +278,7 @@ public final class Applier
                 ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
         isAnswered = true;
-        tell(buffer, offset, length);
+        sendResult(buffer, offset, length);
     }
 
     /**

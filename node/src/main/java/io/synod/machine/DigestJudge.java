@@ -100,11 +100,11 @@ public final class DigestJudge
             // A snapshot has replaced the suspect state.
             suspectSequence = NONE;
         }
-        for (final PeerDigests told : digestsOfPeer)
+        for (final PeerDigests reported : digestsOfPeer)
         {
-            if (told != null)
+            if (reported != null)
             {
-                compare(told);
+                compare(reported);
             }
         }
         if (suspectSequence == NONE)
@@ -118,12 +118,12 @@ public final class DigestJudge
         }
         // Members send each digest once. This member may have missed some for the suspect command, for example during
         // startup, and then finds no majority there. Diverged states also differ after later commands.
-        final long later = lastToldByMajority();
+        final long later = lastReportedByMajority();
         return later > suspectSequence && own.has(later) ? findDiverged(later) : NONE;
     }
 
     /** The last command for which a majority may have sent digests. */
-    private long lastToldByMajority()
+    private long lastReportedByMajority()
     {
         final long[] last = new long[digestsOfPeer.length];
         for (int peer = 0; peer < last.length; peer++)
@@ -134,20 +134,20 @@ public final class DigestJudge
         return Math.min(last[last.length - (memberCount / 2 + 1)], own.lastSequence());
     }
 
-    private void compare(final PeerDigests told)
+    private void compare(final PeerDigests reported)
     {
-        final long from = Math.max(told.comparedThrough, told.lastSequence - told.capacity) + 1;
-        final long through = Math.min(told.lastSequence, own.lastSequence());
+        final long from = Math.max(reported.comparedThrough, reported.lastSequence - reported.capacity) + 1;
+        final long through = Math.min(reported.lastSequence, own.lastSequence());
         for (long sequence = from; sequence <= through; sequence++)
         {
-            final boolean isDifferent = told.has(sequence) && own.has(sequence) &&
-                told.digest(sequence) != own.digest(sequence);
+            final boolean isDifferent = reported.has(sequence) && own.has(sequence) &&
+                reported.digest(sequence) != own.digest(sequence);
             if (isDifferent && (suspectSequence == NONE || sequence < suspectSequence))
             {
                 suspectSequence = sequence;
             }
         }
-        told.comparedThrough = Math.max(told.comparedThrough, through);
+        reported.comparedThrough = Math.max(reported.comparedThrough, through);
     }
 
     private long findDiverged(final long sequence)
@@ -155,10 +155,10 @@ public final class DigestJudge
         final long mine = own.digest(sequence);
         for (int peer = 0; peer < digestsOfPeer.length; peer++)
         {
-            final PeerDigests told = digestsOfPeer[peer];
-            if (told != null && told.has(sequence) && told.digest(sequence) != mine)
+            final PeerDigests reported = digestsOfPeer[peer];
+            if (reported != null && reported.has(sequence) && reported.digest(sequence) != mine)
             {
-                if (votes(sequence, told.digest(sequence)) > memberCount / 2)
+                if (votes(sequence, reported.digest(sequence)) > memberCount / 2)
                 {
                     return sequence;
                 }
@@ -186,9 +186,9 @@ public final class DigestJudge
     private int votes(final long sequence, final long digest)
     {
         int votes = own.digest(sequence) == digest ? 1 : 0;
-        for (final PeerDigests told : digestsOfPeer)
+        for (final PeerDigests reported : digestsOfPeer)
         {
-            if (told != null && told.has(sequence) && told.digest(sequence) == digest)
+            if (reported != null && reported.has(sequence) && reported.digest(sequence) == digest)
             {
                 votes++;
             }

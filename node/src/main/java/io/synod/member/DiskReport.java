@@ -22,10 +22,10 @@ import io.synod.retention.LowWater;
 import io.synod.retention.RetentionConfig;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.AlarmKind;
-import io.synod.transport.client.LogHold;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.client.TruncationBlocker;
 
 /** Measures disk usage, free space and growth every few seconds. Must run on a thread that may block on the disk. */
 final class DiskReport
@@ -197,15 +197,15 @@ final class DiskReport
                 "Set --retention-max-bytes or --retention-age with 'synod topic alter' or 'synod log alter'; the " +
                 "member's retention options do not apply to them";
         }
-        return outlook(LogHold.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
+        return outlook(TruncationBlocker.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }
 
     /** Explains why the log is not being truncated, or when it will be. */
-    static String outlook(final LogHold hold, final boolean isTruncating)
+    static String outlook(final TruncationBlocker blocker, final boolean isTruncating)
     {
-        if (hold != LogHold.NOTHING)
+        if (blocker != TruncationBlocker.NOTHING)
         {
-            return "; " + hold.reason();
+            return "; " + blocker.reason();
         }
         return isTruncating ? "; old log segments are deleted when there is no space for the next one" : "";
     }

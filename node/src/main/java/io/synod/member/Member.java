@@ -148,7 +148,7 @@ public final class Member implements AutoCloseable
         final long ownDigest = journal.incarnation().digest();
         final RestoreMark restored = RestoreMark.read(config.directory());
         final GreetingEncoder greetings = new GreetingEncoder(config.peerIdentity(), ownDigest, wiring.peers());
-        final Formation.Voice hellos =
+        final Formation.HelloSender hellos =
             (to, wantsAnswer, digests) -> greetings.sendHello(to, wantsAnswer, restored.origin(), digests);
         final AdmissionSender admissions = new AdmissionSender(config.peerIdentity(), ownDigest, wiring.peers());
         return new MemberDuty(this, beginning(ownDigest, restored, hellos, admissions),
@@ -158,7 +158,7 @@ public final class Member implements AutoCloseable
     private Beginning beginning(
         final long ownDigest,
         final RestoreMark restored,
-        final Formation.Voice hellos,
+        final Formation.HelloSender hellos,
         final AdmissionSender admissions)
     {
         final int id = config.memberId();

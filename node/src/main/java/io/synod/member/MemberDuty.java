@@ -113,7 +113,7 @@ public final class MemberDuty
     }
 
     /** Lets pulses replace unchanged heartbeats. Call this before the first iteration. */
-    public void stand(final StandingLinks newStanding)
+    public void enableStandingHeartbeats(final StandingLinks newStanding)
     {
         standing = newStanding;
     }
@@ -163,7 +163,7 @@ public final class MemberDuty
             state.membership.obey(member.metrics.control());
             if (standing != null)
             {
-                state.stand(standing);
+                state.enableStandingHeartbeats(standing);
             }
             slotsAtStart = state.lastSlot();
             membersNotMet = 0;

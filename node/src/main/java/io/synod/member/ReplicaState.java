@@ -72,7 +72,7 @@ final class ReplicaState
     private final PeerAdapter peerAdapter;
     private final RequestAdapter requestAdapter;
     private final ClientService service;
-    private final MachineHost host;
+    private final MachineHost bridge;
     private final ApplierMailbox mailbox;
     private final HostedLimit limit;
     private final Sleeper feeder;
@@ -136,7 +136,7 @@ final class ReplicaState
         released = snapshots.released;
         logReport = new LogReport(replica, journal, keeper, snapshots.store, metrics);
         snapshotAdapter = new SnapshotAdapter(identity, keeper.inbox());
-        host = mailbox == null ? null :
+        bridge = mailbox == null ? null :
             new MachineHost(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
     }
 
@@ -171,9 +171,9 @@ final class ReplicaState
 
     void onDigestFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (host != null)
+        if (bridge != null)
         {
-            host.onFrame(buffer, offset, length);
+            bridge.onFrame(buffer, offset, length);
         }
     }
 
@@ -215,13 +215,13 @@ final class ReplicaState
         keeper.release(released.get());
         membership.work(nowNs);
         limit.onClusterVersion(clusterVersion());
-        final int hosted = host == null ? 0 : host.work(nowNs);
+        final int hosted = bridge == null ? 0 : bridge.work(nowNs);
         final int done = hosted + replica.doWork(nowNs, timeNs) + membership.carryOutOrders();
-        final int passed = host == null ? 0 : host.passQueries(nowNs);
+        final int passed = bridge == null ? 0 : bridge.passQueries(nowNs);
         final int kept = keeper.work(nowNs);
         final boolean isNews = replica.decidedThrough() != announcedThrough;
         publishRole();
-        final boolean isLeft = isNews && host != null && !host.applyShort();
+        final boolean isLeft = isNews && bridge != null && !bridge.applyShort();
         final int workCount = done + passed + kept + service.work(nowNs);
         if (role == Role.LEADER)
         {
@@ -257,9 +257,9 @@ final class ReplicaState
     }
 
     /** Makes this the replica of a named log. */
-    void stand(final StandingLinks standing)
+    void enableStandingHeartbeats(final StandingLinks standing)
     {
-        replica.stand(standing);
+        replica.enableStandingHeartbeats(standing);
         replica.treatDemotionsAsRemovals();
     }
 
@@ -270,7 +270,7 @@ final class ReplicaState
         final long keeperNs = keeper.restNs();
         // Without periodic heartbeats, losing a peer causes no work, so nothing else publishes the metrics.
         publish();
-        final long hostedNs = host == null ? Replica.UNTIL_WOKEN : host.restNs();
+        final long hostedNs = bridge == null ? Replica.UNTIL_WOKEN : bridge.restNs();
         final long partsNs = Math.min(Math.min(keeperNs, hostedNs), Math.min(service.restNs(), membership.restNs()));
         return partsNs == 0 ? 0 : Math.min(partsNs, replica.restNs());
     }
@@ -329,9 +329,9 @@ final class ReplicaState
             metrics.elections().onRole(role, replica);
             role = replica.role();
             times.restart(view.proposedThrough(), service.commands());
-            if (host != null)
+            if (bridge != null)
             {
-                host.onRole(role);
+                bridge.onRole(role);
             }
             metrics.set(Metric.ROLE, role.ordinal());
             if (role == Role.CANDIDATE)
@@ -367,7 +367,7 @@ final class ReplicaState
         metrics.set(Metric.SESSIONS, replica.sessions().openSessions());
         metrics.set(Metric.JOURNAL_FULL, replica.isJournalFull() ? 1 : 0);
         metrics.set(Metric.REFUSED_CLIENTS, service.refusedClients());
-        metrics.set(Metric.HELD_CLIENTS, service.heldClients());
+        metrics.set(Metric.HELD_CLIENTS, service.throttledClients());
         metrics.set(Metric.REFUSED_FRAMES, peerAdapter.refused() + requestAdapter.refused());
         metrics.set(Metric.REFUSED_DATAGRAMS, links.refusedDatagrams());
         logReport.publish();
@@ -432,7 +432,7 @@ final class ReplicaState
         }
 
         @Override
-        public void onHeldBack(final String line)
+        public void onThrottled(final String line)
         {
             links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
         }
@@ -495,11 +495,11 @@ final class ReplicaState
         }
 
         @Override
-        public void onReplyRefused()
+        public void onAnswerTooLong()
         {
-            mailbox.report(new IllegalStateException("the state machine has given an answer longer than " +
-                MachineReplies.MAX_PART_LENGTH + " bytes to a client whose release of Synod takes no longer ones: " +
-                "the client gets none. Upgrade it"));
+            mailbox.report(new IllegalStateException("the state machine returned an answer longer than " +
+                MachineReplies.MAX_PART_LENGTH + " bytes, which the client's release of Synod cannot receive. The " +
+                "client got an error instead: upgrade the client"));
         }
 
         @Override
@@ -511,14 +511,14 @@ final class ReplicaState
             final int offset,
             final int length)
         {
-            if (host == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
+            if (bridge == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
             {
                 service.machineResponses().onMachineAnswer(connectionId, nonce,
-                    host == null ? MachineReplies.NO_MACHINE : MachineReplies.FAILED, NOTHING, 0, 0);
+                    bridge == null ? MachineReplies.NO_MACHINE : MachineReplies.FAILED, NOTHING, 0, 0);
             }
             else
             {
-                host.ask(connectionId, nonce, leastSequence, query, offset, length);
+                bridge.ask(connectionId, nonce, leastSequence, query, offset, length);
             }
         }
 

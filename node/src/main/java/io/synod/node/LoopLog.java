@@ -31,7 +31,7 @@ public final class LoopLog extends FutureLog
         @Override
         public boolean isHandling()
         {
-            return isTold && futures.isInCallback();
+            return isNotified && futures.isInCallback();
         }
 
         @Override
@@ -47,7 +47,7 @@ public final class LoopLog extends FutureLog
     private final LoopPolling polling;
     private final Runnable wake;
     /** False if nothing can wake the loop for responses. The node's futures are then used instead. */
-    private final boolean isTold;
+    private final boolean isNotified;
     private final LogFutures futures;
     private volatile boolean isClosed;
 
@@ -58,9 +58,9 @@ public final class LoopLog extends FutureLog
         this.threads = threads;
         polling = new LoopPolling(loop);
         wake = polling::wake;
-        isTold = threads.tell(wake);
-        futures = isTold ? new LogFutures(node.access()::newClient, polling, this::refuseIfClosed) : node.futures();
-        if (isTold)
+        isNotified = threads.addListener(wake);
+        futures = isNotified ? new LogFutures(node.access()::newClient, polling, this::refuseIfClosed) : node.futures();
+        if (isNotified)
         {
             node.onFault(() -> futures.onFault(node.fault()));
         }
@@ -135,11 +135,11 @@ public final class LoopLog extends FutureLog
     {
         isClosed = true;
         polling.close();
-        if (isTold)
+        if (isNotified)
         {
             futures.close();
             futures.awaitCallbacks();
-            threads.forget(wake);
+            threads.removeListener(wake);
         }
         access().connector().handles().remove(kept);
     }

@@ -56,14 +56,14 @@ final class NodeLog
         new RefusalCount(Metric.REFUSED_DATAGRAMS, "datagrams", "they are not encrypted with valid credentials of " +
             "this cluster, or were altered or replayed. Compare the key files of members and clients"),
     };
-    private long toldNotMet = MemberSet.EMPTY;
-    private boolean isAdviceTold;
+    private long loggedNotMet = MemberSet.EMPTY;
+    private boolean isAdviceLogged;
     private boolean isSeated;
-    private long toldBallot = Ballot.NONE;
+    private long reportedBallot = Ballot.NONE;
     private boolean isLeading;
-    private boolean isAbsenceTold;
+    private boolean isAbsenceLogged;
     private boolean isJournalFull;
-    private Set<AlarmKind> toldAlarms = EnumSet.noneOf(AlarmKind.class);
+    private Set<AlarmKind> loggedAlarms = EnumSet.noneOf(AlarmKind.class);
     /** The newest first. */
     private volatile List<LeaderChange> changes = List.of();
     private long startNs;
@@ -183,28 +183,29 @@ final class NodeLog
         for (final Alarm alarm : metrics.alarms().now())
         {
             // Errors are logged separately.
-            if (alarm.kind() != AlarmKind.ERRORS && raised.add(alarm.kind()) && !toldAlarms.contains(alarm.kind()))
+            if (alarm.kind() != AlarmKind.ERRORS && raised.add(alarm.kind()) && !loggedAlarms.contains(alarm.kind()))
             {
                 write(Level.WARNING, alarm.kind().found() + ": " + alarm.cause() + ". What to do: " +
                     alarm.kind().remedy());
             }
         }
-        toldAlarms.removeAll(raised);
-        toldAlarms.forEach(over -> write(Level.INFO, "alarm cleared: " + over.found()));
-        toldAlarms = raised;
+        loggedAlarms.removeAll(raised);
+        loggedAlarms.forEach(over -> write(Level.INFO, "alarm cleared: " + over.found()));
+        loggedAlarms = raised;
     }
 
     private void lookAtMembers(final long notMet, final long nowNs)
     {
         ledNs = nowNs;
-        if (reasonToWait != null && notMet != MemberSet.EMPTY && notMet != toldNotMet && nowNs - startNs >= PATIENCE_NS)
+        if (reasonToWait != null && notMet != MemberSet.EMPTY && notMet != loggedNotMet &&
+            nowNs - startNs >= PATIENCE_NS)
         {
-            toldNotMet = notMet;
+            loggedNotMet = notMet;
             write(Level.INFO, "waiting for members " + MemberSet.toString(notMet) + ": " + reasonToWait);
         }
-        if (reasonToWait != null && notMet != MemberSet.EMPTY && !isAdviceTold && nowNs - startNs >= ADVICE_NS)
+        if (reasonToWait != null && notMet != MemberSet.EMPTY && !isAdviceLogged && nowNs - startNs >= ADVICE_NS)
         {
-            isAdviceTold = true;
+            isAdviceLogged = true;
             write(Level.INFO, "still waiting for members " + MemberSet.toString(notMet) + ": " + advice);
         }
     }
@@ -214,27 +215,27 @@ final class NodeLog
         if (isLeading && metrics.get(Metric.ROLE) != Role.LEADER.ordinal())
         {
             isLeading = false;
-            writeChange("no longer leads, ballot " + Ballot.toString(toldBallot) + ": " +
+            writeChange("no longer leads, ballot " + Ballot.toString(reportedBallot) + ": " +
                 metrics.elections().ofEnd());
         }
         final long ballot = metrics.get(Metric.LEADER_BALLOT);
         if (ballot != Ballot.NONE)
         {
             ledNs = nowNs;
-            if (ballot != toldBallot || isAbsenceTold)
+            if (ballot != reportedBallot || isAbsenceLogged)
             {
-                toldBallot = ballot;
+                reportedBallot = ballot;
                 isLeading = isOwn(ballot);
-                isAbsenceTold = false;
+                isAbsenceLogged = false;
                 final String cause = metrics.elections().ofElection();
                 writeChange((isOwn(ballot) ? "this member" : "member " + Ballot.memberId(ballot)) +
                     " leads, ballot " + Ballot.toString(ballot) + (cause.isEmpty() ? "" : ": " + cause));
             }
         }
-        else if (!isAbsenceTold && nowNs - ledNs >= PATIENCE_NS)
+        else if (!isAbsenceLogged && nowNs - ledNs >= PATIENCE_NS)
         {
-            isAbsenceTold = true;
-            final String what = toldBallot == Ballot.NONE ?
+            isAbsenceLogged = true;
+            final String what = reportedBallot == Ballot.NONE ?
                 "no leader is known yet" : "lost its leader, no leader is known";
             writeChange(what + ": a majority of the members must be running and able to reach each other. Run 'synod " +
                 "doctor' for the cause");
@@ -306,8 +307,8 @@ final class NodeLog
         private final Metric metric;
         private final String what;
         private final String why;
-        private long toldCount;
-        private long toldNs;
+        private long loggedCount;
+        private long reportedNs;
 
         RefusalCount(final Metric metric, final String what, final String why)
         {
@@ -319,14 +320,14 @@ final class NodeLog
         void look(final long nowNs)
         {
             final long count = metrics.get(metric);
-            if (count != toldCount && (toldCount == 0 || nowNs - toldNs >= INTERVAL_NS))
+            if (count != loggedCount && (loggedCount == 0 || nowNs - reportedNs >= INTERVAL_NS))
             {
-                write(Level.WARNING, "rejects " + what + ", " + (count - toldCount) +
-                    (toldCount == 0 ? " so far" : " in the last minute") +
+                write(Level.WARNING, "rejects " + what + ", " + (count - loggedCount) +
+                    (loggedCount == 0 ? " so far" : " in the last minute") +
                     (metric == Metric.REFUSED_DATAGRAMS ? ", the last one from " + refusedFrom.get() : "") +
                     ": " + why);
-                toldCount = count;
-                toldNs = nowNs;
+                loggedCount = count;
+                reportedNs = nowNs;
             }
         }
     }

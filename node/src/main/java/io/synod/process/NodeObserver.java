@@ -158,7 +158,7 @@ final class NodeObserver implements AutoCloseable
     {
         private final LongConsumer listener;
         private final CallQueue calls;
-        private long toldBallot = Ballot.NONE;
+        private long reportedBallot = Ballot.NONE;
 
         LeaderWatch(final LongConsumer listener, final CallQueue calls)
         {
@@ -168,10 +168,10 @@ final class NodeObserver implements AutoCloseable
 
         void look(final long ballot)
         {
-            if (ballot != toldBallot)
+            if (ballot != reportedBallot)
             {
                 calls.add(() -> listener.accept(ballot));
-                toldBallot = ballot;
+                reportedBallot = ballot;
             }
         }
     }

@@ -220,7 +220,8 @@ public final class NodeProcess implements AutoCloseable
         final ListenAddress own = config.member().listen();
         if ((driver.keys() == null || driver.keys().isOpen()) && !own.isLoopback())
         {
-            log.onOpen(own.told().isLoopback() ? own.endpoint() : own.told().endpoint(), driver.keys() != null);
+            log.onOpen(
+                own.advertised().isLoopback() ? own.endpoint() : own.advertised().endpoint(), driver.keys() != null);
         }
         return new NodeObserver(memberId, member.metrics(), this::endingFault, errors, log, stalls,
             new LinkWatch(memberId, config.member().members(), driver, member.metrics(),

@@ -18,7 +18,7 @@ public interface HostedSnapshots
     boolean isUnsupported();
 
     /** Whether writing the last snapshot blocked the machine from applying commands. False before the first one. */
-    boolean isHeldByWriting();
+    boolean isBlockedByWriting();
 
     /** The last slot that the machine has applied; 0 if there is none. */
     long appliedThrough();

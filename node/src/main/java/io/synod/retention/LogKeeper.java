@@ -11,9 +11,9 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.SnapshotEncoder;
 import io.synod.transport.SnapshotInbox;
-import io.synod.transport.client.LogHold;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.client.TruncationBlocker;
 
 /**
  * The replica thread's part of log retention. It takes snapshots, and truncates the log up to the older of the two
@@ -23,8 +23,8 @@ import io.synod.transport.client.SnapshotOutcome;
 @Internal
 public final class LogKeeper extends KeeperPart
 {
-    /** Limits how often {@link #hold} is recomputed, which needs a search of the log. */
-    private static final long HOLD_INTERVAL_NS = 1_000_000_000L;
+    /** Limits how often {@link #blocker} is recomputed, which needs a search of the log. */
+    private static final long BLOCKER_INTERVAL_NS = 1_000_000_000L;
 
     private RetentionConfig config;
     private final SnapshotTaker taker;
@@ -36,9 +36,9 @@ public final class LogKeeper extends KeeperPart
     private final SnapshotCover cover;
     private final Cleaner cleaner;
     private long leftBytes = -1;
-    private LogHold hold = LogHold.NOTHING;
-    private long heldNs = Long.MIN_VALUE / 2;
-    private long heldPosition;
+    private TruncationBlocker blocker = TruncationBlocker.NOTHING;
+    private long blockerCheckedNs = Long.MIN_VALUE / 2;
+    private long retainedPosition;
     private long lookedPosition;
     private List<SnapshotInfo> lookedSnapshots = List.of();
 
@@ -90,7 +90,7 @@ public final class LogKeeper extends KeeperPart
         taker.interval(config.snapshotInterval());
         cleaner.retain(config.ageNs(), config.isLimited() && (isChanged || machine == null));
         lookedSnapshots = List.of();
-        heldNs -= HOLD_INTERVAL_NS;
+        blockerCheckedNs -= BLOCKER_INTERVAL_NS;
     }
 
     /** The inbox for snapshot transfer messages. */
@@ -107,7 +107,7 @@ public final class LogKeeper extends KeeperPart
         final boolean isTruncating = isTruncating();
         final int workCount = fetch.work(nowNs) + taker.work(isTruncating);
         order.work();
-        return workCount + findHold(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
+        return workCount + findBlocker(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
             cleaner.work(nowNs);
     }
 
@@ -120,9 +120,9 @@ public final class LogKeeper extends KeeperPart
             return 0;
         }
         // Once a second: check a full disk, repeat the released sequence, and update the hold.
-        final boolean isHoldOld = heldPosition != log.tailPosition();
+        final boolean isBlockerStale = retainedPosition != log.tailPosition();
         final long restNs =
-            log.isOutOfRoom() || released.isRepeated() || isHoldOld ? HOLD_INTERVAL_NS : Replica.UNTIL_WOKEN;
+            log.isOutOfRoom() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
         return Math.min(restNs, cleaner.restNs());
     }
 
@@ -159,32 +159,32 @@ public final class LogKeeper extends KeeperPart
         return order.take(connectionId, nonce);
     }
 
-    /** Why the log is not being truncated; {@link LogHold#NOTHING} if nothing prevents it. */
-    public LogHold hold()
+    /** Why the log is not being truncated; {@link TruncationBlocker#NOTHING} if nothing prevents it. */
+    public TruncationBlocker blocker()
     {
-        return hold;
+        return blocker;
     }
 
-    private int findHold(final long nowNs)
+    private int findBlocker(final long nowNs)
     {
-        if (nowNs - heldNs < HOLD_INTERVAL_NS)
+        if (nowNs - blockerCheckedNs < BLOCKER_INTERVAL_NS)
         {
             return 0;
         }
-        heldNs = nowNs;
-        heldPosition = log.tailPosition();
-        final LogHold before = hold;
-        hold = whatHolds();
-        return hold == before ? 0 : 1;
+        blockerCheckedNs = nowNs;
+        retainedPosition = log.tailPosition();
+        final TruncationBlocker before = blocker;
+        blocker = currentBlocker();
+        return blocker == before ? 0 : 1;
     }
 
-    private LogHold whatHolds()
+    private TruncationBlocker currentBlocker()
     {
         if (machine != null && machine.isUnsupported())
         {
-            return LogHold.MACHINE;
+            return TruncationBlocker.MACHINE;
         }
-        return isTruncating() ? truncation.hold() : LogHold.WHOLE_LOG;
+        return isTruncating() ? truncation.blocker() : TruncationBlocker.WHOLE_LOG;
     }
 
     private boolean isTruncating()

@@ -95,7 +95,7 @@ final class SnapshotJob implements SnapshotWork
     }
 
     @Override
-    public boolean holdsMachine()
+    public boolean blocksMachine()
     {
         return machine != null && !machine.isFrozen();
     }

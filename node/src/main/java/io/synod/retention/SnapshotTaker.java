@@ -84,7 +84,7 @@ final class SnapshotTaker extends KeeperPart
     /** Requests a follower's snapshot. If the previous copy has not arrived, this member takes its own instead. */
     private boolean copy()
     {
-        final boolean isBetter = machine != null && machine.isHeldByWriting() &&
+        final boolean isBetter = machine != null && machine.isBlockedByWriting() &&
             replica.role() == Role.LEADER && !fetch.isCopying();
         if (isBetter)
         {

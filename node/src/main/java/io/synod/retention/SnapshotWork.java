@@ -8,7 +8,7 @@ import io.synod.annotation.Internal;
 public interface SnapshotWork extends Runnable
 {
     /** Whether the state machine applies no commands until this work is done. */
-    boolean holdsMachine();
+    boolean blocksMachine();
 
     /** A number that grows while the state machine writes; negative outside its code. For any thread. */
     long progress();

@@ -2,7 +2,7 @@
 package io.synod.retention;
 
 import io.synod.protocol.SlotSearch;
-import io.synod.transport.client.LogHold;
+import io.synod.transport.client.TruncationBlocker;
 
 /** Truncates the log up to a snapshot, except for the part that is still needed. */
 final class Truncation extends KeeperPart
@@ -88,19 +88,20 @@ final class Truncation extends KeeperPart
     }
 
     /** Why nothing could be deleted even with a fresh snapshot. */
-    LogHold hold()
+    TruncationBlocker blocker()
     {
         final long decided = replica.decidedThrough();
         if (isPossible(decided))
         {
-            return LogHold.NOTHING;
+            return TruncationBlocker.NOTHING;
         }
         if (!log.isTruncatable(decided, Long.MAX_VALUE))
         {
-            return LogHold.LAST_FILES;
+            return TruncationBlocker.LAST_FILES;
         }
         final boolean isOnlyCapped = isCapped() && !config.isLimited() && machine == null;
-        return !isOnlyCapped && log.isTruncatable(decided, neededPosition()) ? LogHold.READERS : LogHold.OPTIONS;
+        return !isOnlyCapped && log.isTruncatable(decided, neededPosition()) ?
+            TruncationBlocker.READERS : TruncationBlocker.OPTIONS;
     }
 
     /** Named subscriptions hold the log only up to a size limit. The cap overrides them, and all other options. */
@@ -111,11 +112,11 @@ final class Truncation extends KeeperPart
             config.ageNs() == RetentionConfig.ALL ? snapshotSlot : expiry.expiredThrough(config.ageNs());
         final long throughSlot = throughSlot(Math.min(snapshotSlot, expired));
         final long neededPosition = neededPosition();
-        final long heldPosition = Math.min(neededPosition, log.positionKeeping(config.subscriptionBytes()));
+        final long retainedPosition = Math.min(neededPosition, log.positionKeeping(config.subscriptionBytes()));
         final boolean isCut = how.apply(replica.snapshots().unneededThrough(throughSlot), neededPosition);
         final boolean isCutToCap = isCapped() &&
             how.apply(safeThrough(snapshotSlot), log.tailPosition() - maxBytes + log.segmentLength());
-        return how.apply(throughSlot, heldPosition) || isCut || isCutToCap;
+        return how.apply(throughSlot, retainedPosition) || isCut || isCutToCap;
     }
 
     private long throughSlot(final long snapshotSlot)

@@ -75,14 +75,14 @@ public final class FlightEvents
     }
 
     @Name("synod.LeaderChange")
-    @Label("Change of the Leader")
+    @Label("Leader Change")
     @Category("Synod")
     @StackTrace(false)
     private static final class LeaderChange extends Event
     {
         @Label("Member")
         private int memberId;
-        @Label("What")
+        @Label("Description")
         private String what;
     }
 
@@ -97,12 +97,12 @@ public final class FlightEvents
     }
 
     @Name("synod.SlowForce")
-    @Label("Slow Force of the Disk")
+    @Label("Slow Fsync")
     @Category("Synod")
     @StackTrace(false)
     private static final class SlowForce extends Event
     {
-        @Label("Took")
+        @Label("Fsync Time")
         @Timespan
         private long took;
     }

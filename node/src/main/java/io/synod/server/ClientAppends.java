@@ -24,7 +24,7 @@ final class ClientAppends
     private final SessionWatch watch;
     private final DueReplies replies;
     private final ClientPaces paces;
-    private final Consumer<String> heldBack;
+    private final Consumer<String> onThrottled;
     private final Substitutes.Check admission;
     private final boolean isNamedLog;
     private long commands;
@@ -46,7 +46,7 @@ final class ClientAppends
         this.replies = replies;
         paces = links.clients().paces;
         isNamedLog = links.isNamedLog();
-        heldBack = services::onHeldBack;
+        onThrottled = services::onThrottled;
         admission = (buffer, offset, length) ->
             Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
     }
@@ -86,7 +86,7 @@ final class ClientAppends
         // Retransmitted commands have already been counted.
         final boolean isPaced =
             !paces.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
-        if (isPaced && !paces.mayAppend(services.client(), nowNs, heldBack))
+        if (isPaced && !paces.mayAppend(services.client(), nowNs, onThrottled))
         {
             return onNoCapacity(connection, requestId, nowNs);
         }

@@ -14,7 +14,7 @@ final class ClientPaces
     /** The burst that a client may send after a pause, because commands arrive in frames and are read at intervals. */
     private static final long BURST_NS = 100_000_000L;
     private static final long SECOND_NS = 1_000_000_000L;
-    private static final long TELL_AFTER_NS = 60 * SECOND_NS;
+    private static final long REPORT_AFTER_NS = 60 * SECOND_NS;
 
     private final Map<String, Pace> byName = new HashMap<>();
     private ClientLimits limits = ClientLimits.NONE;
@@ -27,8 +27,8 @@ final class ClientPaces
         /** The times at which the accepted commands, and their bytes, are within the limit again. */
         private long commandsDueNs;
         private long bytesDueNs;
-        private long heldNs;
-        private long toldNs;
+        private long throttledNs;
+        private long reportedNs;
 
         private Pace(final long commandsPerSecond, final long bytesPerSecond, final long nowNs)
         {
@@ -36,8 +36,8 @@ final class ClientPaces
             this.bytesPerSecond = bytesPerSecond;
             commandsDueNs = nowNs;
             bytesDueNs = nowNs;
-            heldNs = nowNs - SECOND_NS;
-            toldNs = nowNs - TELL_AFTER_NS;
+            throttledNs = nowNs - SECOND_NS;
+            reportedNs = nowNs - REPORT_AFTER_NS;
         }
 
         private static long dueNs(final long dueNs, final long nowNs, final long amount, final long perSecond)
@@ -84,10 +84,10 @@ final class ClientPaces
         {
             return true;
         }
-        pace.heldNs = nowNs;
-        if (nowNs - pace.toldNs >= TELL_AFTER_NS)
+        pace.throttledNs = nowNs;
+        if (nowNs - pace.reportedNs >= REPORT_AFTER_NS)
         {
-            pace.toldNs = nowNs;
+            pace.reportedNs = nowNs;
             log.accept("client '" + client + "' is held back: it appends more than " + (isByCommands ?
                 pace.commandsPerSecond + " commands" : pace.bytesPerSecond + " bytes") + " a second");
         }
@@ -102,18 +102,18 @@ final class ClientPaces
     }
 
     /** The number of clients that were throttled in the last second. */
-    int held(final long nowNs)
+    int throttled(final long nowNs)
     {
         if (byName.isEmpty())
         {
             // Avoids allocating an iterator, since every busy iteration calls this.
             return 0;
         }
-        int held = 0;
+        int throttled = 0;
         for (final Pace pace : byName.values())
         {
-            held += nowNs - pace.heldNs < SECOND_NS ? 1 : 0;
+            throttled += nowNs - pace.throttledNs < SECOND_NS ? 1 : 0;
         }
-        return held;
+        return throttled;
     }
 }

@@ -75,7 +75,7 @@ public final class ClientService implements RequestInbox
         isNamedLog = links.isNamedLog();
         if (isNamedLog)
         {
-            links.onClose(() -> connections.dismissAll(replies::tellClosing));
+            links.onClose(() -> connections.dismissAll(replies::sendClosing));
         }
     }
 
@@ -92,7 +92,7 @@ public final class ClientService implements RequestInbox
         {
             connections.wakeAll();
         }
-        return watch.work(nowNs) + starts.work() + connections.tell(replies, replica.isJournalFull());
+        return watch.work(nowNs) + starts.work() + connections.sendDue(replies, replica.isJournalFull());
     }
 
     /** For how long {@link #work} need not be called if no request arrives, as in {@link Replica#restNs}. */
@@ -118,9 +118,9 @@ public final class ClientService implements RequestInbox
     }
 
     /** The number of clients that were throttled in the last second. */
-    public int heldClients()
+    public int throttledClients()
     {
-        return paces.held(nowNs);
+        return paces.throttled(nowNs);
     }
 
     public int connectionCount()
@@ -210,14 +210,14 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    private void request(final Connection connection, final PendingProposal request, final LongPredicate holds)
+    private void request(final Connection connection, final PendingProposal request, final LongPredicate isValid)
     {
-        connection.request(request, holds);
+        connection.request(request, isValid);
         connections.wake(connection);
     }
 
     /** Sends the member's state instead of a reply. It names the leader, which the client then asks. */
-    private static boolean tellState(final Connection connection)
+    private static boolean sendState(final Connection connection)
     {
         connection.isStateDue = true;
         return true;
@@ -231,7 +231,7 @@ public final class ClientService implements RequestInbox
         {
             final long owner = services.sessionOwner();
             request(connection, new PendingProposal(Kind.SESSION, nonce, () -> replica.openSession(owner),
-                result -> result == Proposal.NOT_LEADER ? tellState(connection) :
+                result -> result == Proposal.NOT_LEADER ? sendState(connection) :
                     connection.answers.sendSessionOpened(nonce, result)), replica.sessions()::isOpen);
         }
     }
@@ -244,7 +244,7 @@ public final class ClientService implements RequestInbox
         {
             final ProducerOpening opening = new ProducerOpening(replica, services, claim, nowNs);
             final LongPredicate reply = result ->
-                result == Proposal.NOT_LEADER ? tellState(connection) : opening.respond(connection, nonce, result);
+                result == Proposal.NOT_LEADER ? sendState(connection) : opening.respond(connection, nonce, result);
             request(connection, new PendingProposal(Kind.SESSION, nonce, () -> opening.propose(nowNs), reply),
                 replica.sessions()::isOpen);
         }
@@ -275,8 +275,8 @@ public final class ClientService implements RequestInbox
         final Connection connection, final long nonce, final String name, final LongSupplier proposer)
     {
         request(connection, new PendingProposal(Kind.POSITION, nonce, proposer,
-            result -> result == Proposal.NOT_LEADER ? tellState(connection) :
-                positions.tell(connection, nonce, name, result)), slot -> slot > 0);
+            result -> result == Proposal.NOT_LEADER ? sendState(connection) :
+                positions.send(connection, nonce, name, result)), slot -> slot > 0);
     }
 
     @Override
@@ -339,7 +339,7 @@ public final class ClientService implements RequestInbox
             {
                 status.alarms = status.alarms.stream().map(ClientService::withoutStoredData).toList();
             }
-            connection.tell(nonce, status);
+            connection.sendStatus(nonce, status);
         }
     }
 
@@ -357,7 +357,7 @@ public final class ClientService implements RequestInbox
         if (connection != null)
         {
             // Under back pressure the response is dropped, and the client asks again.
-            positions.tellNext(connection, nonce, after);
+            positions.sendNext(connection, nonce, after);
         }
     }
 

@@ -31,7 +31,7 @@ final class Connection
     boolean isStateDue = true;
 
     /** The membership that was last sent to the client. */
-    ClusterMembers toldMembers;
+    ClusterMembers reportedMembers;
 
     long sessionId;
     /** The ballot for which the next two request ids are valid: the last proposed, and the last acknowledged. */
@@ -60,7 +60,7 @@ final class Connection
     }
 
     /** Sends the member's status, preceded by the parts that need separate messages. */
-    void tell(final long nonce, final MemberStatus status)
+    void sendStatus(final long nonce, final MemberStatus status)
     {
         if (!status.members.isEmpty() && status.members.length() <= MemberStatus.MAX_LIST_LENGTH)
         {
@@ -92,14 +92,14 @@ final class Connection
     /**
      * Adds a request that needs a log entry. A retry continues the earlier request.
      *
-     * @param holds whether the earlier request's result may be sent again.
+     * @param isValid whether the earlier request's result may be sent again.
      */
-    void request(final PendingProposal request, final LongPredicate holds)
+    void request(final PendingProposal request, final LongPredicate isValid)
     {
         final int kind = request.kind.ordinal();
         if (proposals[kind] != null && proposals[kind].nonce == request.nonce)
         {
-            proposals[kind].repeat(holds);
+            proposals[kind].repeat(isValid);
         }
         else
         {

@@ -21,7 +21,7 @@ final class ConnectionTable
     private static final long MAKE_ROOM_AFTER_NS = 100_000_000L;
 
     /** The most connections served in one iteration, so that a new leader with thousands of them stays responsive. */
-    private static final int TOLD_PER_STEP = 256;
+    private static final int SERVED_PER_STEP = 256;
 
     private final ResponseLinks links;
     private final long timeoutNs;
@@ -218,10 +218,10 @@ final class ConnectionTable
         }
     }
 
-    int tell(final DueReplies replies, final boolean isJournalFull)
+    int sendDue(final DueReplies replies, final boolean isJournalFull)
     {
         int workCount = 0;
-        for (int left = Math.min(busy.size(), TOLD_PER_STEP); left > 0; left--)
+        for (int left = Math.min(busy.size(), SERVED_PER_STEP); left > 0; left--)
         {
             nextBusy = nextBusy == 0 ? busy.size() - 1 : Math.min(nextBusy, busy.size()) - 1;
             final Connection connection = busy.get(nextBusy);
@@ -233,7 +233,7 @@ final class ConnectionTable
                 busy.remove(busy.size() - 1);
             }
         }
-        if (busy.size() <= TOLD_PER_STEP)
+        if (busy.size() <= SERVED_PER_STEP)
         {
             // Rotate the start for fairness: the connections may share a stream that is too full for all of them.
             nextBusy = Math.max(0, nextBusy - 1);
@@ -247,10 +247,10 @@ final class ConnectionTable
      */
     void onTime(final long now)
     {
-        final boolean stoodStill = !hasStarted || now - nowNs >= timeoutNs / 4;
+        final boolean wasPaused = !hasStarted || now - nowNs >= timeoutNs / 4;
         hasStarted = true;
         nowNs = now;
-        if (stoodStill)
+        if (wasPaused)
         {
             sweptNs = nowNs;
             for (final Connection connection : byId.values())

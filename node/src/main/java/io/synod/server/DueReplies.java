@@ -38,7 +38,7 @@ final class DueReplies
     int work(final Connection connection, final boolean isJournalFull, final long nowNs)
     {
         int workCount = 0;
-        if (connection.isStateDue && tellState(connection, isJournalFull))
+        if (connection.isStateDue && sendState(connection, isJournalFull))
         {
             connection.isStateDue = false;
             workCount++;
@@ -47,7 +47,7 @@ final class DueReplies
         if (connection.isAckDue() && connection.results.hasRoomBehindLongOnes())
         {
             // Acknowledge first, because the parts of a long answer would fill the client's stream.
-            workCount += tellAcks(connection);
+            workCount += sendAcks(connection);
         }
         if (!connection.results.isEmpty())
         {
@@ -57,13 +57,13 @@ final class DueReplies
         // results would fill its queue.
         if (connection.isAckDue() && connection.results.isEmpty())
         {
-            workCount += tellAcks(connection);
+            workCount += sendAcks(connection);
         }
         if (connection.isCloseWanted)
         {
             workCount += workClose(connection);
         }
-        if (connection.isExpectedDue && tellExpected(connection))
+        if (connection.isExpectedDue && sendExpected(connection))
         {
             connection.isExpectedDue = false;
             workCount++;
@@ -74,7 +74,7 @@ final class DueReplies
         }
         if (connection.isClosedDue)
         {
-            workCount += tellClosed(connection);
+            workCount += sendClosed(connection);
         }
         return workCount;
     }
@@ -113,7 +113,7 @@ final class DueReplies
         return connection.isAckDue() ? Proposal.WINDOW_FULL : Proposal.REQUEST_GAP;
     }
 
-    private boolean tellState(final Connection connection, final boolean isJournalFull)
+    private boolean sendState(final Connection connection, final boolean isJournalFull)
     {
         state
             .leader(replica.leaderBallot(), replica.role() == Role.LEADER)
@@ -121,15 +121,15 @@ final class DueReplies
             .log(config.durability(), replica.decidedSequence(), isJournalFull)
             .refusal(connection.refusal);
         final ClusterMembers members = services.members();
-        if (!Objects.equals(members, connection.toldMembers) && connection.answers.sendClusterMembers(members))
+        if (!Objects.equals(members, connection.reportedMembers) && connection.answers.sendClusterMembers(members))
         {
-            connection.toldMembers = members;
+            connection.reportedMembers = members;
         }
         return connection.answers.sendMemberState(state);
     }
 
     /** Notifies a client that this replica is closing, so that it need not wait for a timeout. */
-    void tellClosing(final Connection connection)
+    void sendClosing(final Connection connection)
     {
         connection.answers.sendMemberState(state
             .leader(Ballot.NONE, false)
@@ -154,7 +154,7 @@ final class DueReplies
         return 0;
     }
 
-    private int tellAcks(final Connection connection)
+    private int sendAcks(final Connection connection)
     {
         final SessionTable sessions = replica.sessions();
         final long sessionId = connection.sessionId;
@@ -193,13 +193,13 @@ final class DueReplies
         return 1;
     }
 
-    private boolean tellExpected(final Connection connection)
+    private boolean sendExpected(final Connection connection)
     {
         final long expected = replica.sessions().expectedRequestId(connection.sessionId);
         return connection.answers.sendExpected(connection.sessionId, Math.max(1, expected));
     }
 
-    private int tellClosed(final Connection connection)
+    private int sendClosed(final Connection connection)
     {
         connection.isClosedDue = !connection.answers.sendSessionClosed(connection.sessionId, SessionEnd.UNKNOWN);
         return connection.isClosedDue ? 0 : 1;

@@ -12,9 +12,9 @@ final class LeaderNews
 {
     private final Replica replica;
     private final MemberServices services;
-    private long toldBallot;
-    private ClusterMembers toldMembers;
-    private boolean isToldLeader;
+    private long reportedBallot;
+    private ClusterMembers reportedMembers;
+    private boolean wasLeader;
 
     LeaderNews(final Replica replica, final MemberServices services)
     {
@@ -27,11 +27,11 @@ final class LeaderNews
     {
         final boolean leads = replica.role() == Role.LEADER;
         final ClusterMembers members = services.members();
-        final boolean isNew = replica.leaderBallot() != toldBallot || leads != isToldLeader ||
-            !Objects.equals(members, toldMembers);
-        toldMembers = members;
-        toldBallot = replica.leaderBallot();
-        isToldLeader = leads;
+        final boolean isNew = replica.leaderBallot() != reportedBallot || leads != wasLeader ||
+            !Objects.equals(members, reportedMembers);
+        reportedMembers = members;
+        reportedBallot = replica.leaderBallot();
+        wasLeader = leads;
         return isNew;
     }
 }

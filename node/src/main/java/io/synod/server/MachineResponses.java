@@ -93,7 +93,7 @@ public final class MachineResponses
         }
         if (isTooLong)
         {
-            services.onReplyRefused();
+            services.onAnswerTooLong();
         }
         final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
         // Version 0 has no message for this, and its clients do not wait for answers.

@@ -69,7 +69,7 @@ public interface MemberServices
     }
 
     /** Takes a log line about a client that is throttled for exceeding its {@link ClientLimits}. */
-    default void onHeldBack(final String line)
+    default void onThrottled(final String line)
     {
         // Not logged by default.
     }
@@ -126,7 +126,7 @@ public interface MemberServices
     }
 
     /** Called when an answer was too long for a client of an earlier release, which got an error code instead. */
-    default void onReplyRefused()
+    default void onAnswerTooLong()
     {
         // Not logged by default.
     }

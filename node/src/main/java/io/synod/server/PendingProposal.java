@@ -56,12 +56,12 @@ final class PendingProposal
     /**
      * Handles a retry. The client gets the same reply if it is still valid; otherwise the entry is proposed again.
      *
-     * @param holds whether the result is still valid.
+     * @param isValid whether the result is still valid.
      */
-    void repeat(final LongPredicate holds)
+    void repeat(final LongPredicate isValid)
     {
         isAnswered = false;
-        if (result != NONE && !holds.test(result))
+        if (result != NONE && !isValid.test(result))
         {
             slot = NONE;
             result = NONE;

@@ -41,7 +41,7 @@ record PositionReplies(Replica replica, MemberServices services)
     }
 
     /** Sends a subscription's position, or why it was not saved. */
-    boolean tell(final Connection connection, final long nonce, final String name, final long result)
+    boolean send(final Connection connection, final long nonce, final String name, final long result)
     {
         if (result < 0)
         {
@@ -53,7 +53,7 @@ record PositionReplies(Replica replica, MemberServices services)
     }
 
     /** Sends the position of the next name after the given one, in ascending order. */
-    void tellNext(final Connection connection, final long nonce, final String after)
+    void sendNext(final Connection connection, final long nonce, final String after)
     {
         final int i = replica.positions().findNext(bytes(after));
         if (i == SavedPositions.NOT_FOUND)

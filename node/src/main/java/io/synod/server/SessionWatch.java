@@ -43,9 +43,9 @@ final class SessionWatch
     int work(final long nowNs)
     {
         // Restart the timeouts after a pause of this thread, because messages sent meanwhile are still unread.
-        final boolean stoodStill = nowNs - workedNs >= timeoutNs / 2;
+        final boolean wasPaused = nowNs - workedNs >= timeoutNs / 2;
         workedNs = nowNs;
-        if (stoodStill || replica.leaderBallot() != ledBallot)
+        if (wasPaused || replica.leaderBallot() != ledBallot)
         {
             ledBallot = replica.leaderBallot();
             ledSinceNs = nowNs;

@@ -159,7 +159,7 @@ final class ApplierAgentTest
         final AtomicBoolean hasRoom = new AtomicBoolean(true);
         final ControlledMessageHandler host = (type, buffer, index, length) ->
             hasRoom.get() && sent.add(buffer.getLong(index + 2 * Long.BYTES)) ? Action.CONTINUE : Action.ABORT;
-        mailbox.outbox().host(host);
+        mailbox.outbox().directHandler(host);
         mailbox.outbox().replyFrom(1);
 
         assertTrue(mailbox.applyShort(1));

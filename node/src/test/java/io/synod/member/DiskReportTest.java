@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
-import io.synod.transport.client.LogHold;
 import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.TruncationBlocker;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,19 +20,19 @@ final class DiskReportTest
     void advisesRetentionOptionsOnlyIfTheMainLogFillsTheDisk()
     {
         final MemberMetrics metrics = MemberMetrics.unshared();
-        metrics.set(Metric.LOG_HOLD, LogHold.WHOLE_LOG.ordinal());
+        metrics.set(Metric.LOG_HOLD, TruncationBlocker.WHOLE_LOG.ordinal());
         metrics.namedLogs(new NamedLogsStatus(1, 0, 1, 1, 0, 0, 0, 900 << 20, List.of()));
 
         assertTrue(DiskReport.advice(metrics, 1 << 20, false).matches("; named logs take 900 MiB: .*topic alter.*"));
-        assertEquals("; " + LogHold.WHOLE_LOG.reason(), DiskReport.advice(metrics, 1 << 30, false));
+        assertEquals("; " + TruncationBlocker.WHOLE_LOG.reason(), DiskReport.advice(metrics, 1 << 30, false));
     }
 
     @Test
     void saysWhyNothingOfTheLogIsRemovedOrWhenItWillBe()
     {
-        assertEquals("; " + LogHold.OPTIONS.reason(), DiskReport.outlook(LogHold.OPTIONS, true));
+        assertEquals("; " + TruncationBlocker.OPTIONS.reason(), DiskReport.outlook(TruncationBlocker.OPTIONS, true));
         assertEquals("; old log segments are deleted when there is no space for the next one",
-            DiskReport.outlook(LogHold.NOTHING, true));
-        assertEquals("", DiskReport.outlook(LogHold.NOTHING, false), "nobody knows yet");
+            DiskReport.outlook(TruncationBlocker.NOTHING, true));
+        assertEquals("", DiskReport.outlook(TruncationBlocker.NOTHING, false), "nobody knows yet");
     }
 }

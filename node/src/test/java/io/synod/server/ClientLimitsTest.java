@@ -85,7 +85,7 @@ final class ClientLimitsTest
         }
 
         @Override
-        public void onHeldBack(final String line)
+        public void onThrottled(final String line)
         {
             log.add(line);
         }
@@ -133,12 +133,12 @@ final class ClientLimitsTest
 
         assertEquals(40, (double)loop.taken, 3);
         assertEquals(400, billing.taken);
-        assertEquals(1, service.heldClients());
+        assertEquals(1, service.throttledClients());
         assertEquals(List.of("client 'loop' is held back: it appends more than 20 commands a second"), log);
         assertTrue(replica.sessions().isOpen(loop.session));
 
         pass(2 * SECOND_NS);
-        assertEquals(0, service.heldClients());
+        assertEquals(0, service.throttledClients());
     }
 
     @Test
@@ -200,6 +200,6 @@ final class ClientLimitsTest
         service.limits(ClientLimits.NONE);
 
         assertTrue(loop.append(8));
-        assertEquals(0, service.heldClients());
+        assertEquals(0, service.throttledClients());
     }
 }

@@ -149,7 +149,7 @@ class ClientRequestsFuzzTest extends FuzzTarget
     {
         for (int i = 0; i < steps; i++)
         {
-            cluster.standStill(STEP_NS);
+            cluster.stalled(STEP_NS);
             for (int round = 0; round < 3; round++)
             {
                 cluster.step();

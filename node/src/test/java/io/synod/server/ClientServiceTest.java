@@ -58,7 +58,7 @@ final class ClientServiceTest
         }
 
         @Override
-        public void onReplyRefused()
+        public void onAnswerTooLong()
         {
             refused++;
         }

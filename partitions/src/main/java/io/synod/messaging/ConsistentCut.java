@@ -49,10 +49,10 @@ public final class ConsistentCut
             throw new IllegalArgumentException("token must not be 0");
         }
         final List<OrderedLog> all = List.copyOf(logs);
-        return tell(all, Envelope.HOLD, token, "another consistent cut is being taken: try again")
+        return submitToAll(all, Envelope.HOLD, token, "another consistent cut is being taken: try again")
             .thenCompose(held -> atPause.get())
             .handle((noted, failure) ->
-                tell(all, Envelope.RELEASE, token, "the pause for a consistent cut has expired: try again")
+                submitToAll(all, Envelope.RELEASE, token, "the pause for a consistent cut has expired: try again")
                     .handle((released, late) -> failure == null && late == null ?
                         CompletableFuture.completedFuture(noted) :
                         CompletableFuture.<T>failedFuture(failure == null ? late : failure))
@@ -60,7 +60,7 @@ public final class ConsistentCut
             .thenCompose(Function.identity());
     }
 
-    private static CompletableFuture<Void> tell(
+    private static CompletableFuture<Void> submitToAll(
         final List<OrderedLog> logs, final int kind, final long token, final String ifRefused)
     {
         final byte[] command = Envelope.begin(kind).writeLong(token).toBytes();

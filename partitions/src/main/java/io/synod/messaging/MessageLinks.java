@@ -213,7 +213,7 @@ public final class MessageLinks
                 if (host.outbox().isPaused())
                 {
                     // A backup was taking its cut, during which an appender rejects batches.
-                    copy.append(Envelope.begin(Envelope.RELEASE).writeLong(host.outbox().holder()).toBytes());
+                    copy.append(Envelope.begin(Envelope.RELEASE).writeLong(host.outbox().pausedBy()).toBytes());
                 }
                 appender.positions().forEach((name, position) -> repairPosition(copy, name, position, report));
             }

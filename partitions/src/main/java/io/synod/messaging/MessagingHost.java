@@ -117,7 +117,7 @@ final class MessagingHost implements ReplicatedStateMachine
         if (kind == Envelope.HOLD || kind == Envelope.RELEASE)
         {
             final long token = in.readLong();
-            return () -> (kind == Envelope.HOLD ? outbox.hold(token, timeNs) : outbox.release(token)) ? 1 : 0;
+            return () -> (kind == Envelope.HOLD ? outbox.pause(token, timeNs) : outbox.release(token)) ? 1 : 0;
         }
         if (kind == Envelope.RENUMBER || kind == Envelope.INJECT)
         {
@@ -215,7 +215,7 @@ final class MessagingHost implements ReplicatedStateMachine
     public void onRestored(final long timeNs)
     {
         outbox.beginStep(timeNs);
-        outbox.endHold();
+        outbox.endPause();
         machine.onRestored(timeNs);
         endStep();
     }

@@ -16,15 +16,15 @@ import io.synod.support.Names;
 final class OutboxState implements MessageOutbox
 {
     /** A pause expires after this time, because the client that takes the cut may die. */
-    private static final long HOLD_NS = 2_000_000_000L;
-    private static final long NOT_HELD = 0;
+    private static final long PAUSE_NS = 2_000_000_000L;
+    private static final long NOT_PAUSED = 0;
 
     /** An empty queue remains, because the numbers of its target's messages must continue. */
     private final Map<String, OutboxQueue> byTarget = new LinkedHashMap<>();
     private volatile List<OutboxQueue> queues = List.of();
-    private volatile long holder = NOT_HELD;
+    private volatile long pausedBy = NOT_PAUSED;
     private volatile long bytes;
-    private long heldUntilNs;
+    private long pausedUntilNs;
     private long digest;
     private boolean isApplying;
     private boolean hasNews;
@@ -84,7 +84,7 @@ final class OutboxState implements MessageOutbox
     @Override
     public boolean isPaused()
     {
-        return holder != NOT_HELD;
+        return pausedBy != NOT_PAUSED;
     }
 
     /** Any thread may call this. */
@@ -109,9 +109,9 @@ final class OutboxState implements MessageOutbox
     void beginStep(final long timeNs)
     {
         isApplying = true;
-        if (isPaused() && timeNs >= heldUntilNs)
+        if (isPaused() && timeNs >= pausedUntilNs)
         {
-            endHold();
+            endPause();
         }
     }
 
@@ -171,54 +171,54 @@ final class OutboxState implements MessageOutbox
         return byTarget.get(target).lastNumber();
     }
 
-    long holder()
+    long pausedBy()
     {
-        return holder;
+        return pausedBy;
     }
 
-    boolean hold(final long token, final long timeNs)
+    boolean pause(final long token, final long timeNs)
     {
-        if (isPaused() || token == NOT_HELD)
+        if (isPaused() || token == NOT_PAUSED)
         {
             return false;
         }
-        holder = token;
-        heldUntilNs = timeNs + HOLD_NS;
+        pausedBy = token;
+        pausedUntilNs = timeNs + PAUSE_NS;
         hasNews = true;
         return true;
     }
 
     boolean release(final long token)
     {
-        final boolean isHeld = isPaused() && holder == token;
-        if (isHeld)
+        final boolean isPausedByToken = isPaused() && pausedBy == token;
+        if (isPausedByToken)
         {
-            endHold();
+            endPause();
         }
-        return isHeld;
+        return isPausedByToken;
     }
 
-    void endHold()
+    void endPause()
     {
-        holder = NOT_HELD;
+        pausedBy = NOT_PAUSED;
         queues.forEach(OutboxQueue::release);
         hasNews = true;
     }
 
     long digest()
     {
-        return digest + holder;
+        return digest + pausedBy;
     }
 
     void write(final FieldWriter out)
     {
-        out.writeLong(holder).writeLong(heldUntilNs).writeLong(digest).writeAll(queues, OutboxQueue::write);
+        out.writeLong(pausedBy).writeLong(pausedUntilNs).writeLong(digest).writeAll(queues, OutboxQueue::write);
     }
 
     void read(final FieldReader in)
     {
-        holder = in.readLong();
-        heldUntilNs = in.readLong();
+        pausedBy = in.readLong();
+        pausedUntilNs = in.readLong();
         digest = in.readLong();
         byTarget.clear();
         in.readAll(OutboxQueue::read).forEach(queue -> byTarget.put(queue.target, queue));

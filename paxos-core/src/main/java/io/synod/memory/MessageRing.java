@@ -200,7 +200,7 @@ final class MessageRing
                     heartbeat.quorumConnected())
                 .log(heartbeat.chainBallot(), heartbeat.acceptedThrough(), heartbeat.decidedThrough())
                 .reads(heartbeat.readRound(), heartbeat.answeredRound())
-                .holdsBack(heartbeat.holdsBackNs())
+                .decisionDelay(heartbeat.decisionDelayNs())
                 .lacksRoom(heartbeat.lacksRoom());
             return post(Type.HEARTBEAT, to, 0, 0);
         }

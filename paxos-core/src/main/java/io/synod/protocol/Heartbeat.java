@@ -20,7 +20,7 @@ public final class Heartbeat extends LogReach
     private boolean quorumConnected;
     private long readRound;
     private long answeredRound;
-    private long holdsBackNs;
+    private long decisionDelayNs;
     private boolean lacksRoom;
     private long sentNs;
     private long echoNs;
@@ -77,9 +77,9 @@ public final class Heartbeat extends LogReach
     }
 
     /** Sets how long the sender would delay decisions once elected, to let an earlier leader's read lease expire. */
-    public Heartbeat holdsBack(final long newHoldsBackNs)
+    public Heartbeat decisionDelay(final long newDecisionDelayNs)
     {
-        holdsBackNs = newHoldsBackNs;
+        decisionDelayNs = newDecisionDelayNs;
         return this;
     }
 
@@ -140,7 +140,7 @@ public final class Heartbeat extends LogReach
         return links(other.promisedBallot, other.leaderBallot, other.heard, other.leaderAlive, other.quorumConnected)
             .log(other.chainBallot, other.acceptedThrough, other.decidedThrough)
             .reads(other.readRound, other.answeredRound)
-            .holdsBack(other.holdsBackNs)
+            .decisionDelay(other.decisionDelayNs)
             .lacksRoom(other.lacksRoom)
             .priority(other.priority);
     }
@@ -153,7 +153,7 @@ public final class Heartbeat extends LogReach
         final boolean hasSameLog = chainBallot == other.chainBallot && acceptedThrough == other.acceptedThrough &&
             decidedThrough == other.decidedThrough && sendingLength == other.sendingLength;
         return hasSameLinks && hasSameLog && readRound == other.readRound && answeredRound == other.answeredRound &&
-            holdsBackNs == other.holdsBackNs && lacksRoom == other.lacksRoom && priority == other.priority;
+            decisionDelayNs == other.decisionDelayNs && lacksRoom == other.lacksRoom && priority == other.priority;
     }
 
     public long serial()
@@ -196,9 +196,9 @@ public final class Heartbeat extends LogReach
         return lacksRoom;
     }
 
-    public long holdsBackNs()
+    public long decisionDelayNs()
     {
-        return holdsBackNs;
+        return decisionDelayNs;
     }
 
     public long readRound()

@@ -11,18 +11,18 @@ public final class Verify
     {
     }
 
-    public static void that(final boolean holds, final String what)
+    public static void that(final boolean condition, final String what)
     {
-        if (!holds)
+        if (!condition)
         {
             throw new InvariantViolation(what);
         }
     }
 
     /** As {@link #that(boolean, String)}, with the two numbers that were compared. */
-    public static void that(final boolean holds, final String what, final long a, final long b)
+    public static void that(final boolean condition, final String what, final long a, final long b)
     {
-        if (!holds)
+        if (!condition)
         {
             throw violation(what, a, b);
         }

@@ -238,12 +238,12 @@ final class Candidate extends ReplicaPart
             workCount < RECOVERED_PER_STEP && !log.gate.isFull())
         {
             campaign.nextValue(value);
-            if (!log.acceptor.holdsValue(value))
+            if (!log.acceptor.hasValue(value))
             {
                 return workCount + fetch();
             }
             final boolean isStored = campaign.isNextCertain() ?
-                log.storeHeld(value.slot(), campaign.nextBallot()) :
+                log.storeKnown(value.slot(), campaign.nextBallot()) :
                 log.reAccept(campaign.ballot(), campaign.fromSlot(), campaign.fence(), value.slot());
             if (!isStored)
             {

@@ -118,7 +118,7 @@ final class Follower extends ReplicaPart
         {
             onDuplicate(ballot);
         }
-        else if (fit == Acceptor.Fit.GAP || !acceptor.holdsValue(entry))
+        else if (fit == Acceptor.Fit.GAP || !acceptor.hasValue(entry))
         {
             onGap(ballot);
         }

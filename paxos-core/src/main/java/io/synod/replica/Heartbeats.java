@@ -55,7 +55,7 @@ final class Heartbeats extends ReplicaPart
         isHostReady = isReady;
     }
 
-    void stand(final StandingLinks newStanding)
+    void enableStanding(final StandingLinks newStanding)
     {
         standing = newStanding;
         standingEpoch = group.epoch();
@@ -153,7 +153,7 @@ final class Heartbeats extends ReplicaPart
         due |= fills.takeUninformed() & group.peersOf(memberId);
         if (memberRole.role() == Role.LEADER)
         {
-            addUntold();
+            addUnsent();
             due |= reads.work(leader.ballot(), nowNs) ? MemberSet.without(group.voters(), memberId) : MemberSet.EMPTY;
         }
         else
@@ -182,12 +182,12 @@ final class Heartbeats extends ReplicaPart
     }
 
     /** Announces only the previous duty cycle's decisions, so that a new command's accept can carry them instead. */
-    private void addUntold()
+    private void addUnsent()
     {
         final long others = group.peersOf(memberId) & ~due;
         for (int peer = MemberSet.first(others); peer != MemberSet.NOBODY; peer = MemberSet.next(others, peer))
         {
-            if (leader.isUntold(peer, decidedThrough))
+            if (leader.isUnsent(peer, decidedThrough))
             {
                 due = MemberSet.with(due, peer);
             }
@@ -209,7 +209,7 @@ final class Heartbeats extends ReplicaPart
                 sent += isNeeded ? 1 : 0;
                 if (memberRole.role() == Role.LEADER)
                 {
-                    leader.toldDecided(peer);
+                    leader.sentDecided(peer);
                 }
             }
         }
@@ -266,7 +266,7 @@ final class Heartbeats extends ReplicaPart
             elector.isLeaderAlive(nowNs) || isElecting,
             isQuorumConnected);
         heartbeat.reads(isLeader ? reads.current() : 0, isLeader ? 0 : answeredRound)
-            .holdsBack(lease.durationNs())
+            .decisionDelay(lease.durationNs())
             .priority(priority())
             .lacksRoom(room.isLacking());
     }

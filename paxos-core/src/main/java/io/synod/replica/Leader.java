@@ -37,7 +37,7 @@ final class Leader extends ReplicaPart
     private final long restoredSlot;
     /** Whether this ballot's first new entry has yet to be proposed. */
     private boolean isFirstDue;
-    private boolean isDecisionHeldBack;
+    private boolean isDecisionDelayed;
     private boolean isHandOverAutomatic;
 
     Leader(final ReplicaPart replica, final long restoredSlot)
@@ -73,7 +73,7 @@ final class Leader extends ReplicaPart
         preference.start(isOperatorsChoice);
         positions.start();
         lease.onElected(step.nowNs());
-        isDecisionHeldBack = false;
+        isDecisionDelayed = false;
         isFirstDue = true;
         streams.start(fromSlot);
         proposeFirst();
@@ -95,9 +95,9 @@ final class Leader extends ReplicaPart
         return pipeline.ballot();
     }
 
-    boolean isUntold(final int peer, final long decidedThrough)
+    boolean isUnsent(final int peer, final long decidedThrough)
     {
-        return streams.isOpen(peer) && streams.to(peer).isDecidedUntold(decidedThrough, step.nowNs());
+        return streams.isOpen(peer) && streams.to(peer).isDecidedUnsent(decidedThrough, step.nowNs());
     }
 
     int sendingLength(final int peer)
@@ -105,11 +105,11 @@ final class Leader extends ReplicaPart
         return streams.isOpen(peer) ? streams.to(peer).sendingLength() : 0;
     }
 
-    void toldDecided(final int peer)
+    void sentDecided(final int peer)
     {
         if (streams.isOpen(peer))
         {
-            streams.to(peer).toldDecided(pipeline.decidedThrough());
+            streams.to(peer).sentDecided(pipeline.decidedThrough());
         }
     }
 
@@ -318,8 +318,8 @@ final class Leader extends ReplicaPart
 
     private void decide(final long decided)
     {
-        isDecisionHeldBack = decided > pipeline.decidedThrough() && lease.checkHolding(step.nowNs());
-        if (decided > pipeline.decidedThrough() && !isDecisionHeldBack)
+        isDecisionDelayed = decided > pipeline.decidedThrough() && lease.checkWaiting(step.nowNs());
+        if (decided > pipeline.decidedThrough() && !isDecisionDelayed)
         {
             pipeline.onDecided(decided, log.learner.advanceTo(decided));
             if (streams.isMembershipNew())
@@ -341,7 +341,7 @@ final class Leader extends ReplicaPart
             }
             stream.onGap(expectedSlot, pipeline, step.nowNs());
             // The peer may lack a recovered value that its promise reported, so send the body from now on.
-            campaign.holdsNot(from, stream.nextSlot());
+            campaign.onValueLost(from, stream.nextSlot());
         }
     }
 
@@ -369,7 +369,7 @@ final class Leader extends ReplicaPart
             onAccepted(memberId, ownThrough);
             workCount++;
         }
-        if (isDecisionHeldBack)
+        if (isDecisionDelayed)
         {
             decide(pipeline.acceptedThrough());
         }
@@ -428,8 +428,8 @@ final class Leader extends ReplicaPart
             }
             return 1;
         }
-        final long heldThrough = streams.heldThrough(handOver.to());
-        if (handOver.isReady(heldThrough, pipeline.decidedThrough(), pipeline.proposedThrough()) &&
+        final long storedThrough = streams.storedThrough(handOver.to());
+        if (handOver.isReady(storedThrough, pipeline.decidedThrough(), pipeline.proposedThrough()) &&
             outbox.sendHandOver(handOver.to(), pipeline.ballot(), isHandOverAutomatic))
         {
             handOver.asked();

@@ -64,7 +64,7 @@ final class LocalLog
         learner = new Learner(journal, sessions, positions, group);
         neededSlots = new NeededSlots(journal, positions);
         marks = new DecidedMarks(step, journal, acceptor, learner, group, config.limits().decidedMarkSlots());
-        gate.recovered(journal.tailPosition(), acceptor.chainBallot(), acceptor.vouchedThrough());
+        gate.recovered(journal.tailPosition(), acceptor.chainBallot(), acceptor.acknowledgedThrough());
         loadAtStart(snapshot);
         learner.advanceTo(Math.max(acceptor.decidedHint(), learner.decidedThrough()));
         marks.onDecided(learner.decidedThrough(), 0);
@@ -102,7 +102,7 @@ final class LocalLog
         {
             return false;
         }
-        gate.holdPromise(position, ballot, fromSlot);
+        gate.deferPromise(position, ballot, fromSlot);
         return true;
     }
 
@@ -119,20 +119,20 @@ final class LocalLog
     boolean accept(final long streamFrom, final long fence, final Entry entry)
     {
         final long ballot = entry.ballot();
-        return holdAccepted(acceptor.accept(streamFrom, fence, entry), ballot);
+        return deferAccepted(acceptor.accept(streamFrom, fence, entry), ballot);
     }
 
     /** As {@link #accept}, for a value that this member holds from an earlier ballot. */
     boolean reAccept(final long ballot, final long streamFrom, final long fence, final long slot)
     {
-        return holdAccepted(acceptor.reAccept(ballot, streamFrom, fence, slot), ballot);
+        return deferAccepted(acceptor.reAccept(ballot, streamFrom, fence, slot), ballot);
     }
 
     /** Like {@link #accept}, for the leader's own entry, whose body was written in place in the journal. */
     void acceptOwn(final long chainFrom, final long fence, final Entry entry)
     {
         final long ballot = entry.ballot();
-        holdAccepted(acceptor.acceptOwn(chainFrom, fence, entry), ballot);
+        deferAccepted(acceptor.acceptOwn(chainFrom, fence, entry), ballot);
     }
 
     /**
@@ -141,13 +141,13 @@ final class LocalLog
      */
     boolean storeDecided(final Entry entry)
     {
-        final long vouchedBefore = acceptor.vouchedThrough();
+        final long acknowledgedBefore = acceptor.acknowledgedThrough();
         final long position = acceptor.takeDecided(entry);
         if (countIfFull(position))
         {
             return false;
         }
-        holdFilled(position, vouchedBefore);
+        deferFilled(position, acknowledgedBefore);
         learner.advanceTo(entry.slot());
         return true;
     }
@@ -156,19 +156,19 @@ final class LocalLog
      * Like {@link #storeDecided}, for a value that this member already has. {@code ballot} is the highest ballot at
      * which any member has accepted it.
      */
-    boolean storeHeld(final long slot, final long ballot)
+    boolean storeKnown(final long slot, final long ballot)
     {
         Verify.that(journal.read(slot, held), "a value that is taken as decided is held here", slot, ballot);
         return storeDecided(held.ballot(ballot).copyBody());
     }
 
-    private void holdFilled(final long position, final long vouchedBefore)
+    private void deferFilled(final long position, final long acknowledgedBefore)
     {
         gate.onFilled(position);
-        if (acceptor.vouchedThrough() > vouchedBefore && acceptor.promisedBallot() == acceptor.chainBallot())
+        if (acceptor.acknowledgedThrough() > acknowledgedBefore && acceptor.promisedBallot() == acceptor.chainBallot())
         {
             // The fetched slots are in the current leader's chain too. Acknowledge them, so that it need not send them.
-            holdAccepted(position, acceptor.chainBallot());
+            deferAccepted(position, acceptor.chainBallot());
         }
     }
 
@@ -178,13 +178,13 @@ final class LocalLog
      */
     boolean install(final LogState snapshot)
     {
-        final long vouchedBefore = acceptor.vouchedThrough();
+        final long acknowledgedBefore = acceptor.acknowledgedThrough();
         final long position = acceptor.install(snapshot.ballot(), snapshot.slot());
         if (countIfFull(position))
         {
             return false;
         }
-        holdFilled(position, vouchedBefore);
+        deferFilled(position, acknowledgedBefore);
         finishCopy();
         learner.load(snapshot);
         marks.onDecided(snapshot.slot(), position);
@@ -298,7 +298,7 @@ final class LocalLog
     }
 
     /** Holds the acknowledgement of a stored entry. A staged entry gets none before its chain is adopted. */
-    private boolean holdAccepted(final long position, final long ballot)
+    private boolean deferAccepted(final long position, final long ballot)
     {
         if (countIfFull(position))
         {
@@ -306,7 +306,7 @@ final class LocalLog
         }
         if (acceptor.chainBallot() == ballot)
         {
-            gate.holdAccepted(position, ballot, acceptor.vouchedThrough());
+            gate.deferAccepted(position, ballot, acceptor.acknowledgedThrough());
         }
         return true;
     }

@@ -97,7 +97,7 @@ final class PeerStreams extends ReplicaPart
      * The last slot that a peer has. Acknowledgements alone do not show this: there may be none for fetched slots, and
      * there are none if nothing was proposed since the election or the last membership change.
      */
-    long heldThrough(final int peer)
+    long storedThrough(final int peer)
     {
         return Math.max(isOpen(peer) ? cursorOf[peer].ackedThrough() : Slot.NONE, links.decidedThrough(peer));
     }

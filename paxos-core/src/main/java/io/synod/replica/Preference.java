@@ -69,7 +69,7 @@ final class Preference extends ReplicaPart
         final int best = best();
         // If the log does not drain within one review, a transfer would time out.
         final boolean keepsUp = best != MemberSet.NOBODY && best == favorite &&
-            Math.min(streams.heldThrough(best), pipeline.decidedThrough()) >= reviewedSlot;
+            Math.min(streams.storedThrough(best), pipeline.decidedThrough()) >= reviewedSlot;
         goodReviews = keepsUp ? goodReviews + 1 : 0;
         favorite = best;
         reviewedSlot = pipeline.proposedThrough();

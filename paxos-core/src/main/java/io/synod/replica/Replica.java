@@ -137,15 +137,16 @@ public final class Replica extends ReplicaPart
     }
 
     /** Lets pulses replace unchanged heartbeats. All members must enable this. Call it before the first input. */
-    public void stand(final StandingLinks standing)
+    public void enableStandingHeartbeats(final StandingLinks standing)
     {
-        heartbeats.stand(standing);
+        heartbeats.enableStanding(standing);
     }
 
     /**
      * Returns how long the replica can sleep after a {@link #doWork} that returned 0. The result is 0 if it needs calls
-     * at the usual short intervals, which is always the case without {@link #stand}. Any input, or a change in a peer's
-     * pulses, ends the sleep. Call {@code doWork} before such an input, so that the replica has the current time.
+     * at the usual short intervals, which is always the case without {@link #enableStandingHeartbeats}. Any input, or a
+     * change in a peer's pulses, ends the sleep. Call {@code doWork} before such an input, so that the replica has the
+     * current time.
      */
     public long restNs()
     {

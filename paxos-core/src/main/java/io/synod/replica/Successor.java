@@ -74,7 +74,7 @@ final class Successor extends ReplicaPart
         int best = MemberSet.NOBODY;
         for (int peer = MemberSet.first(able); peer != MemberSet.NOBODY; peer = MemberSet.next(able, peer))
         {
-            final boolean isUpToDate = streams.heldThrough(peer) >= decidedThrough;
+            final boolean isUpToDate = streams.storedThrough(peer) >= decidedThrough;
             if (isUpToDate && (best == MemberSet.NOBODY || rank(peer) < rank(best)))
             {
                 best = peer;

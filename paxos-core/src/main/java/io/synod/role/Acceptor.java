@@ -113,7 +113,7 @@ public final class Acceptor implements RecordHandler
     }
 
     /** Whether this member has an undamaged copy of the value with this entry's slot, origin and checksum. */
-    public boolean holdsValue(final Entry entry)
+    public boolean hasValue(final Entry entry)
     {
         return journal.read(entry.slot(), scratch) &&
             scratch.originBallot() == entry.originBallot() &&
@@ -139,7 +139,7 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /** Like {@link #accept}, for a value that is already stored. The caller must have checked {@link #holdsValue}. */
+    /** Like {@link #accept}, for a value that is already stored. The caller must have checked {@link #hasValue}. */
     public long reAccept(final long ballot, final long streamFrom, final long fence, final long slot)
     {
         Verify.that(
@@ -180,7 +180,7 @@ public final class Acceptor implements RecordHandler
      */
     public long takeDecided(final Entry entry)
     {
-        if (holdsValue(entry) && scratch.ballot() >= entry.ballot())
+        if (hasValue(entry) && scratch.ballot() >= entry.ballot())
         {
             return journal.tailPosition();
         }
@@ -284,7 +284,7 @@ public final class Acceptor implements RecordHandler
      * before the first damaged entry. Fetched slots are included only while no higher ballot is promised, because the
      * chain's leader then has the same values. That leader may not know an entry that was decided at a higher ballot.
      */
-    public long vouchedThrough()
+    public long acknowledgedThrough()
     {
         if (damage.first() != Slot.NONE)
         {

@@ -250,7 +250,7 @@ public final class Campaign
     }
 
     /** Records that a member no longer has the value of a slot. */
-    public void holdsNot(final int memberId, final long slot)
+    public void onValueLost(final int memberId, final long slot)
     {
         if (slot >= fromSlot && slot <= fence)
         {

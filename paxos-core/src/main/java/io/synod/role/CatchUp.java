@@ -62,7 +62,7 @@ public final class CatchUp
         final int leaderId = MemberSet.first(leader);
         final boolean isAnswered = decidedThrough + 1 >= requestLimit;
         if (behindSinceNs == NEVER || decidedThrough > seenDecided && !hasHole ||
-            times.isMeasured(leaderId) && (hasHole || isAnswered && hasHeldUpStream(leaderId, nowNs)))
+            times.isMeasured(leaderId) && (hasHole || isAnswered && hasDelayedStream(leaderId, nowNs)))
         {
             behindSinceNs = nowNs;
         }
@@ -78,7 +78,7 @@ public final class CatchUp
     }
 
     /** Whether the leader's accepts may have been queued behind its fetch response for a whole stream timeout. */
-    private boolean hasHeldUpStream(final int leader, final long nowNs)
+    private boolean hasDelayedStream(final int leader, final long nowNs)
     {
         return askedNs != NEVER && timer.peer() == leader && nowNs - askedNs >= streamTimeoutNs(leader, nowNs);
     }

@@ -33,7 +33,7 @@ public final class DurabilityGate
     private long tail;
 
     private long durablePosition;
-    private long heldPosition;
+    private long retainedPosition;
     private long acceptedBallot = Ballot.NONE;
     private long acceptedThrough = Slot.NONE;
     private boolean isAcceptedDue;
@@ -87,7 +87,7 @@ public final class DurabilityGate
      * Holds the acknowledgement of all slots up to {@code through}, until the record that ends at {@code position} is
      * durable.
      */
-    public void holdAccepted(final long position, final long ballot, final long through)
+    public void deferAccepted(final long position, final long ballot, final long through)
     {
         Verify.that(!isFull(), "the gate has room");
         if (tail - head > mask)
@@ -102,7 +102,7 @@ public final class DurabilityGate
         ballots[i] = ballot;
         slots[i] = through;
         tail++;
-        heldPosition = position;
+        retainedPosition = position;
     }
 
     /** With the old ring in both halves, each element is at its index under the new mask. */
@@ -117,11 +117,11 @@ public final class DurabilityGate
      * Holds a promise that reports headers from {@code fromSlot} on. It replaces any earlier promise, whose ballot is
      * obsolete.
      */
-    public void holdPromise(final long position, final long ballot, final long fromSlot)
+    public void deferPromise(final long position, final long ballot, final long fromSlot)
     {
         promisePosition = position;
         promiseBallot = ballot;
-        heldPosition = Math.max(heldPosition, position);
+        retainedPosition = Math.max(retainedPosition, position);
         promises.start(ballot, fromSlot);
     }
 
@@ -131,7 +131,7 @@ public final class DurabilityGate
     public void onFilled(final long position)
     {
         promisePosition = Math.max(promisePosition, position);
-        heldPosition = Math.max(heldPosition, position);
+        retainedPosition = Math.max(retainedPosition, position);
     }
 
     /**
@@ -146,7 +146,7 @@ public final class DurabilityGate
         }
         else
         {
-            holdPromise(tailPosition, ballot, fromSlot);
+            deferPromise(tailPosition, ballot, fromSlot);
         }
     }
 
@@ -180,7 +180,7 @@ public final class DurabilityGate
     /** Whether a held response is waiting for the disk. */
     public boolean isWaiting()
     {
-        return heldPosition > durablePosition;
+        return retainedPosition > durablePosition;
     }
 
     public long durablePosition()

@@ -33,7 +33,7 @@ public final class Links
     private final long[] digests = new long[LIMIT];
     private final long[] readRounds = new long[LIMIT];
     private final long[] answeredRounds = new long[LIMIT];
-    private final long[] holdsBackNs = new long[LIMIT];
+    private final long[] decisionDelayNs = new long[LIMIT];
     private final int[] priorities = new int[LIMIT];
     private long leaderAlive;
     private long excused;
@@ -62,7 +62,7 @@ public final class Links
         decidedThroughs[from] = heartbeat.decidedThrough();
         readRounds[from] = heartbeat.readRound();
         answeredRounds[from] = heartbeat.answeredRound();
-        holdsBackNs[from] = heartbeat.holdsBackNs();
+        decisionDelayNs[from] = heartbeat.decisionDelayNs();
         priorities[from] = heartbeat.priority();
         leaderAlive = heartbeat.leaderAlive() ?
             MemberSet.with(leaderAlive, from) : MemberSet.without(leaderAlive, from);
@@ -239,9 +239,9 @@ public final class Links
     }
 
     /** How long a peer would delay decisions once elected; 0 if it has not reported this. */
-    public long holdsBackNs(final int peer)
+    public long decisionDelayNs(final int peer)
     {
-        return digests[peer] == group.digest(peer) ? holdsBackNs[peer] : 0;
+        return digests[peer] == group.digest(peer) ? decisionDelayNs[peer] : 0;
     }
 
     /** The greatest ballot that a peer has promised; {@link Ballot#NONE} if there is none. */

@@ -43,7 +43,7 @@ public final class PeerCursor
     private long ackedThrough;
     /** The slot that the peer needs next, according to its last response. Slots from here to nextSlot are in flight. */
     private long expectedSlot;
-    private long toldDecided;
+    private long sentDecided;
     private long sentNs;
     private long progressNs;
     private int gapCount;
@@ -80,7 +80,7 @@ public final class PeerCursor
     public void start(final long firstUndecided, final long nowNs)
     {
         ackedThrough = Slot.NONE;
-        toldDecided = Slot.NONE;
+        sentDecided = Slot.NONE;
         sentNs = nowNs;
         rewoundNs = Long.MIN_VALUE / 2;
         isProbing = false;
@@ -176,7 +176,7 @@ public final class PeerCursor
             {
                 sendingLength = Math.max(sendingLength, scratch.length());
             }
-            toldDecided = decidedThrough;
+            sentDecided = decidedThrough;
             sentNs = nowNs;
             nextSlot++;
             sent++;
@@ -188,9 +188,9 @@ public final class PeerCursor
      * Whether a heartbeat must carry {@code decidedThrough} to the peer. The next accept usually carries it, so this is
      * true only after no accept has been sent for a while.
      */
-    public boolean isDecidedUntold(final long decidedThrough, final long nowNs)
+    public boolean isDecidedUnsent(final long decidedThrough, final long nowNs)
     {
-        return toldDecided < decidedThrough && nowNs - sentNs >= LONE_DECIDED_NS;
+        return sentDecided < decidedThrough && nowNs - sentNs >= LONE_DECIDED_NS;
     }
 
     /** Whether the peer has acknowledged its whole stream. */
@@ -200,9 +200,9 @@ public final class PeerCursor
     }
 
     /** Records the {@code decidedThrough} that was last sent to the peer. */
-    public void toldDecided(final long decidedThrough)
+    public void sentDecided(final long decidedThrough)
     {
-        toldDecided = decidedThrough;
+        sentDecided = decidedThrough;
     }
 
     public long nextSlot()

@@ -15,7 +15,7 @@ import io.synod.protocol.Pulse;
 public final class Pulses
 {
     /** The node's callbacks. They must not call back into this class. */
-    public interface Host
+    public interface Owner
     {
         /** Returns false under back pressure. */
         boolean sendPulse(int to, Pulse pulse);
@@ -35,7 +35,7 @@ public final class Pulses
 
     private final int memberId;
     private final Timing timing;
-    private final Host host;
+    private final Owner owner;
     private final Jitter ids;
     private final Pulse own = new Pulse();
     private final long[] ownLinkIds = new long[LIMIT];
@@ -54,11 +54,11 @@ public final class Pulses
     private long nextNs;
 
     /** The seed must differ each time the node starts. */
-    public Pulses(final int memberId, final Timing timing, final long seed, final Host host)
+    public Pulses(final int memberId, final Timing timing, final long seed, final Owner owner)
     {
         this.memberId = memberId;
         this.timing = timing;
-        this.host = host;
+        this.owner = owner;
         ids = new Jitter(seed);
     }
 
@@ -87,7 +87,7 @@ public final class Pulses
         }
         if (isRenewed)
         {
-            host.onRenewed(from);
+            owner.onRenewed(from);
         }
     }
 
@@ -103,7 +103,7 @@ public final class Pulses
         }
         while (revocations[from] < pulse.revocations())
         {
-            host.onRevoked(from, pulse.revokedLog(revocations[from]++));
+            owner.onRevoked(from, pulse.revokedLog(revocations[from]++));
         }
         return false;
     }
@@ -162,7 +162,7 @@ public final class Pulses
         if (isLinked(peer) && nowNs - linkedNs[peer] >= timing.leaderTimeoutNs())
         {
             linked = MemberSet.without(linked, peer);
-            host.onLost(peer);
+            owner.onLost(peer);
         }
     }
 
@@ -171,7 +171,7 @@ public final class Pulses
         int sent = 0;
         for (int peer = MemberSet.first(due); peer != MemberSet.NOBODY; peer = MemberSet.next(due, peer))
         {
-            if (host.sendPulse(peer, own.linkId(ownLinkIds[peer])))
+            if (owner.sendPulse(peer, own.linkId(ownLinkIds[peer])))
             {
                 due = MemberSet.without(due, peer);
                 sent++;

@@ -60,7 +60,7 @@ public final class ReadLease
         final long others = MemberSet.without(group.voters(), memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            holdNs = Math.max(holdNs, links.holdsBackNs(id));
+            holdNs = Math.max(holdNs, links.decisionDelayNs(id));
         }
         if (others == MemberSet.EMPTY)
         {
@@ -71,7 +71,7 @@ public final class ReadLease
     }
 
     /** Whether an earlier leader may still be serving reads, so that nothing new may be decided. */
-    public boolean checkHolding(final long nowNs)
+    public boolean checkWaiting(final long nowNs)
     {
         if (holdNs > 0)
         {
@@ -97,7 +97,7 @@ public final class ReadLease
         final long others = MemberSet.without(group.voters(), memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            leastNs = Math.min(leastNs, links.holdsBackNs(id));
+            leastNs = Math.min(leastNs, links.decisionDelayNs(id));
         }
         grantedBallot = ballot;
         grantedEpoch = group.epoch();

@@ -90,7 +90,7 @@ final class FullLeaderTest
         final int leader = lead(3, 1);
         fill(leader);
         cluster.run(10 * MS);
-        cluster.standStill(2000 * MS);
+        cluster.stalled(2000 * MS);
         cluster.run(10 * MS);
         makeRoom(leader);
         cluster.run(1000 * MS);

@@ -82,7 +82,7 @@ final class ReplicaFailOverTest
         final long ballot = cluster.replica(leader).leaderBallot();
         for (int i = 0; i < 20; i++)
         {
-            cluster.standStill(10 * SECOND_NS);
+            cluster.stalled(10 * SECOND_NS);
             cluster.run(SECOND_NS);
             assertEquals(leader, cluster.leader());
             assertEquals(ballot, cluster.replica(leader).leaderBallot());
@@ -101,7 +101,7 @@ final class ReplicaFailOverTest
             // The force that waits is answered in the step after the pause, when the leader has worked already.
             cluster.stallDisk(leader);
             assertEquals(i, offer(cluster, session, i));
-            cluster.standStill(10 * SECOND_NS);
+            cluster.stalled(10 * SECOND_NS);
             cluster.goOnWithDisk(leader);
             cluster.run(SECOND_NS);
             assertEquals(leader, cluster.leader());
@@ -119,7 +119,7 @@ final class ReplicaFailOverTest
         // In each step it works once; that it stands still most of the time excuses a disk once.
         for (int i = 0; i < 20; i++)
         {
-            cluster.standStill(TIMEOUT_NS * 3 / 4);
+            cluster.stalled(TIMEOUT_NS * 3 / 4);
             cluster.step();
         }
         assertNotEquals(Role.LEADER, cluster.replica(leader).role());
@@ -134,7 +134,7 @@ final class ReplicaFailOverTest
         cluster.cut(old);
         for (int i = 0; i < 5; i++)
         {
-            cluster.standStill(TIMEOUT_NS * 3 / 4);
+            cluster.stalled(TIMEOUT_NS * 3 / 4);
             cluster.run(TIMEOUT_NS / 10);
         }
         // What it ran is less than a timeout; what went by is many.

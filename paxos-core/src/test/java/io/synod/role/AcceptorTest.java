@@ -99,17 +99,17 @@ final class AcceptorTest
 
         // then: the leader is asked for them, and those behind them are not asked for
         assertEquals(4, restarted.acceptedThrough());
-        assertEquals(1, restarted.vouchedThrough());
+        assertEquals(1, restarted.acknowledgedThrough());
         assertEquals(2, restarted.expectedSlot(B1));
         assertEquals(Fit.NEXT, restarted.fit(B1, 2, 1));
         assertEquals(Fit.DUPLICATE, restarted.fit(B1, 4, 1));
 
         // when they come, then all is vouched for
         restarted.accept(1, 0, Entries.noOp(2, B1));
-        assertEquals(2, restarted.vouchedThrough());
+        assertEquals(2, restarted.acknowledgedThrough());
         assertEquals(Fit.DUPLICATE, restarted.fit(B1, 2, 1));
         restarted.accept(1, 0, Entries.noOp(3, B1));
-        assertEquals(4, restarted.vouchedThrough());
+        assertEquals(4, restarted.acknowledgedThrough());
         assertEquals(5, restarted.expectedSlot(B1));
         assertTrue(after.read(2, new Entry()) && after.read(3, new Entry()));
 
@@ -117,7 +117,7 @@ final class AcceptorTest
         final MemoryJournal again = MemoryJournal.afterCrash(after, after.records().size(), record -> {});
         again.damage(again.records().get(1));
         again.damage(again.records().get(2));
-        assertEquals(4, new Acceptor(again).vouchedThrough());
+        assertEquals(4, new Acceptor(again).acknowledgedThrough());
     }
 
     @Test
@@ -128,9 +128,9 @@ final class AcceptorTest
         final MemoryJournal after = MemoryJournal.afterCrash(journal, journal.records().size(), record -> {});
         after.damage(after.records().get(0));
         final Acceptor restarted = new Acceptor(after);
-        assertEquals(Slot.NONE, restarted.vouchedThrough());
+        assertEquals(Slot.NONE, restarted.acknowledgedThrough());
         restarted.takeDecided(Entries.noOp(1, B1));
-        assertEquals(2, restarted.vouchedThrough());
+        assertEquals(2, restarted.acknowledgedThrough());
     }
 
     @Test
@@ -273,7 +273,7 @@ final class AcceptorTest
     {
         accept(B1, 1, 1, 0);
         final Entry value = Entries.at(Entries.noOp(1, B1), B2);
-        assertTrue(acceptor.holdsValue(value));
+        assertTrue(acceptor.hasValue(value));
         acceptor.reAccept(B2, 1, 1, 1);
         assertState(B2, B2, 1, 1);
         final Entry held = new Entry();
@@ -286,10 +286,10 @@ final class AcceptorTest
     void holdsAValueOnlyIfOriginAndChecksumAreTheSame()
     {
         accept(B1, 1, 1, 0);
-        assertTrue(acceptor.holdsValue(Entries.noOp(1, B1)));
-        assertFalse(acceptor.holdsValue(Entries.noOp(1, B2)));
-        assertFalse(acceptor.holdsValue(Entries.noOp(2, B1)));
-        assertFalse(acceptor.holdsValue(Entries.sessionOpen(1, B1)));
+        assertTrue(acceptor.hasValue(Entries.noOp(1, B1)));
+        assertFalse(acceptor.hasValue(Entries.noOp(1, B2)));
+        assertFalse(acceptor.hasValue(Entries.noOp(2, B1)));
+        assertFalse(acceptor.hasValue(Entries.sessionOpen(1, B1)));
     }
 
     @Test

@@ -129,10 +129,10 @@ final class CampaignTest
         promise(2, part(B2, 1, 1, B2));
         campaign.recover();
         assertEquals(0b011, campaign.holders(1));
-        campaign.holdsNot(0, 1);
+        campaign.onValueLost(0, 1);
         assertEquals(0b010, campaign.holders(1));
-        campaign.holdsNot(1, 99);
-        campaign.holdsNot(1, 0);
+        campaign.onValueLost(1, 99);
+        campaign.onValueLost(1, 0);
         assertEquals(0b010, campaign.holders(1));
     }
 

@@ -209,7 +209,7 @@ final class DurabilityGateTest
             accept(B1, slot);
         }
         assertTrue(gate.isFull());
-        assertThrows(InvariantViolation.class, () -> gate.holdAccepted(journal.tailPosition(), B1, 5));
+        assertThrows(InvariantViolation.class, () -> gate.deferAccepted(journal.tailPosition(), B1, 5));
         gate.onDurable(journal.tailPosition());
         assertFalse(gate.isFull());
     }
@@ -226,14 +226,14 @@ final class DurabilityGateTest
     private long accept(final long ballot, final long slot)
     {
         final long position = acceptor.accept(1, 0, Entries.noOp(slot, ballot));
-        gate.holdAccepted(position, ballot, acceptor.acceptedThrough());
+        gate.deferAccepted(position, ballot, acceptor.acceptedThrough());
         return position;
     }
 
     private long promise(final long ballot, final long fromSlot)
     {
         final long position = acceptor.promise(ballot);
-        gate.holdPromise(position, ballot, fromSlot);
+        gate.deferPromise(position, ballot, fromSlot);
         return position;
     }
 

@@ -423,7 +423,7 @@ final class PeerCursorTest
             outbox.take());
 
         // when: it turns out not to hold it any more
-        campaign.holdsNot(1, 1);
+        campaign.onValueLost(1, 1);
         gaps(3, 1);
         send(0);
 
@@ -470,17 +470,17 @@ final class PeerCursorTest
     {
         final long soonNs = 99_999;
         final long laterNs = 100_000;
-        assertFalse(cursor.isDecidedUntold(0, laterNs));
+        assertFalse(cursor.isDecidedUnsent(0, laterNs));
         propose(2);
         pipeline.onDecided(1, 0);
-        assertFalse(cursor.isDecidedUntold(1, soonNs), "an accept may say it");
-        assertTrue(cursor.isDecidedUntold(1, laterNs));
+        assertFalse(cursor.isDecidedUnsent(1, soonNs), "an accept may say it");
+        assertTrue(cursor.isDecidedUnsent(1, laterNs));
         send(laterNs);
-        assertFalse(cursor.isDecidedUntold(1, 2 * laterNs), "an accept has said it");
-        assertFalse(cursor.isDecidedUntold(2, laterNs + soonNs));
-        assertTrue(cursor.isDecidedUntold(2, 2 * laterNs));
-        cursor.toldDecided(2);
-        assertFalse(cursor.isDecidedUntold(2, 2 * laterNs));
+        assertFalse(cursor.isDecidedUnsent(1, 2 * laterNs), "an accept has said it");
+        assertFalse(cursor.isDecidedUnsent(2, laterNs + soonNs));
+        assertTrue(cursor.isDecidedUnsent(2, 2 * laterNs));
+        cursor.sentDecided(2);
+        assertFalse(cursor.isDecidedUnsent(2, 2 * laterNs));
     }
 
     @Test

@@ -124,12 +124,12 @@ final class ReadRoundsTest
     }
 
     /** Both peers hold back, and the first one answers the round under way. */
-    private void grant(final long holdsBackNs)
+    private void grant(final long decisionDelayNs)
     {
         lease.duration(1600);
-        links.onHeartbeat(2, new Heartbeat().holdsBack(holdsBackNs), nowNs);
+        links.onHeartbeat(2, new Heartbeat().decisionDelay(decisionDelayNs), nowNs);
         links.onHeartbeat(1, new Heartbeat().links(BALLOT, BALLOT, -1L, true, true).reads(0, rounds.current())
-            .holdsBack(1600), nowNs);
+            .decisionDelay(1600), nowNs);
     }
 
     @Test
@@ -182,23 +182,23 @@ final class ReadRoundsTest
     @Test
     void newLeaderHoldsBackAsLongAsAnyVoterWould()
     {
-        links.onHeartbeat(2, new Heartbeat().holdsBack(700), nowNs);
+        links.onHeartbeat(2, new Heartbeat().decisionDelay(700), nowNs);
         lease.onElected(nowNs);
-        assertTrue(lease.checkHolding(nowNs + 1));
-        assertTrue(lease.checkHolding(nowNs + 700));
-        assertFalse(lease.checkHolding(nowNs + 701));
+        assertTrue(lease.checkWaiting(nowNs + 1));
+        assertTrue(lease.checkWaiting(nowNs + 700));
+        assertFalse(lease.checkWaiting(nowNs + 701));
     }
 
     /** The time at which it won may be old: a machine can stand still between a look at the clock and a message. */
     @Test
     void newLeaderHoldsBackFromTheNextTimeOn()
     {
-        assertFalse(lease.checkHolding(nowNs));
+        assertFalse(lease.checkWaiting(nowNs));
         lease.duration(1600);
         lease.onElected(nowNs);
-        assertTrue(lease.checkHolding(nowNs));
-        assertTrue(lease.checkHolding(nowNs + 5000));
-        assertTrue(lease.checkHolding(nowNs + 6599));
-        assertFalse(lease.checkHolding(nowNs + 6600));
+        assertTrue(lease.checkWaiting(nowNs));
+        assertTrue(lease.checkWaiting(nowNs + 5000));
+        assertTrue(lease.checkWaiting(nowNs + 6599));
+        assertFalse(lease.checkWaiting(nowNs + 6600));
     }
 }

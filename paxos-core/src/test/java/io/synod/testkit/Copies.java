@@ -42,7 +42,7 @@ public final class Copies
                 heartbeat.quorumConnected())
             .log(heartbeat.chainBallot(), heartbeat.acceptedThrough(), heartbeat.decidedThrough())
             .reads(heartbeat.readRound(), heartbeat.answeredRound())
-            .holdsBack(heartbeat.holdsBackNs())
+            .decisionDelay(heartbeat.decisionDelayNs())
             .lacksRoom(heartbeat.lacksRoom());
     }
 

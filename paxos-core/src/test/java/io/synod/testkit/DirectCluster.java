@@ -137,7 +137,7 @@ public final class DirectCluster
     }
 
     /** Time goes by, and nobody does anything: the machine that all run on stood still. */
-    public void standStill(final long durationNs)
+    public void stalled(final long durationNs)
     {
         nowNs += durationNs;
     }

@@ -28,7 +28,7 @@ final class PausePhases
     }
 
     /** Pauses all members together several times. No member may mistake that for a failure of its peers. */
-    void standStill()
+    void stalled()
     {
         if (leaders() == 0 || !random.chance(CHANCE))
         {

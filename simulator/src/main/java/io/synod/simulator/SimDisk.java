@@ -92,7 +92,7 @@ final class SimDisk extends SimPart
         }
         if (options.disks().isLimited())
         {
-            storage.tellRoom();
+            storage.reportSpace();
         }
         rot = new Rot(storage, options.disks().segmentLength(), random);
         config = new JournalConfig(CLUSTER_ID, memberId, usesWriteAhead ? directory.logId() : 0,

@@ -246,7 +246,7 @@ final class SimMember extends SimPart
             task = new Hosted();
             if (logId != 0)
             {
-                replica.stand(task.standing());
+                replica.enableStandingHeartbeats(task.standing());
             }
             task.wake();
         }

@@ -158,7 +158,7 @@ public final class SimRun
             new FullLeaderPhase(cluster, core).run();
             awaitLeader(core, cluster.events.nowNs());
             final PausePhases phases = new PausePhases(cluster, core, random);
-            phases.standStill();
+            phases.stalled();
             phases.limp();
             awaitLeader(core, cluster.events.nowNs() + options.timing().leaderTimeoutNs());
         }

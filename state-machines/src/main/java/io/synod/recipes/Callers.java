@@ -41,11 +41,11 @@ final class Callers
         }
         catch (final Throwable ex)
         {
-            tell(ex);
+            report(ex);
         }
     }
 
-    static void tell(final Throwable thrown)
+    static void report(final Throwable thrown)
     {
         final Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);

@@ -111,12 +111,12 @@ final class EtcdWaiter extends StoreUser implements Turn
 
     /** Revokes the lease, which deletes the key. */
     @Override
-    public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> told)
+    public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> afterRelease)
     {
         if (isLeaving.compareAndSet(false, true))
         {
             over.complete(null);
-            Outcomes.then(told.get(), (nothing, thrown) ->
+            Outcomes.then(afterRelease.get(), (nothing, thrown) ->
                 Outcomes.then(Outcomes.untilKnown(() -> store.leaseTable().end(lease.id())),
                     (ended, refused) -> lease.close()));
         }

@@ -48,10 +48,10 @@ public final class HeldLock implements AutoCloseable
         return turn.leave();
     }
 
-    /** As {@link #release()}, but passes the lock on only after the future from {@code told} completes. */
-    CompletableFuture<Void> release(final Supplier<? extends CompletableFuture<?>> told)
+    /** As {@link #release()}, but passes the lock on only after the future from {@code afterRelease} completes. */
+    CompletableFuture<Void> release(final Supplier<? extends CompletableFuture<?>> afterRelease)
     {
-        return turn.leave(told);
+        return turn.leave(afterRelease);
     }
 
     /** As {@link #release}, but waits for it to complete. */

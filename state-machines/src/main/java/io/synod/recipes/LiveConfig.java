@@ -100,7 +100,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         try
         {
             final Map<String, String> read = Collections.unmodifiableMap(file.read());
-            own.onTold(read, 0);
+            own.onReceived(read, 0);
             texts = read;
             return file.age();
         }
@@ -121,7 +121,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         final Map<String, String> next = new TreeMap<>();
         keys.all().forEach((key, value) -> next.put(key.substring(prefix.length()), value.text()));
         final boolean isNew = !next.equals(texts);
-        own.onTold(next, keys.copiedRevision());
+        own.onReceived(next, keys.copiedRevision());
         texts = Collections.unmodifiableMap(next);
         if (isNew)
         {
@@ -129,11 +129,11 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
             {
                 save();
             }
-            listeners.forEach(this::tell);
+            listeners.forEach(this::notifyListener);
         }
     }
 
-    private void tell(final Consumer<Map<String, String>> listener)
+    private void notifyListener(final Consumer<Map<String, String>> listener)
     {
         Callers.callSafely(() -> listener.accept(texts));
     }
@@ -234,7 +234,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
             listeners.add(listener);
             if (texts != null)
             {
-                tell(listener);
+                notifyListener(listener);
             }
         }
     }

@@ -121,7 +121,7 @@ public final class LiveKeys implements AutoCloseable
     {
         synchronized (calls)
         {
-            tell(replaceAll(found, askedNs));
+            notifyListeners(replaceAll(found, askedNs));
         }
         started.complete(null);
         try
@@ -190,26 +190,26 @@ public final class LiveKeys implements AutoCloseable
         watch = null;
     }
 
-    private void onChanges(final List<Change> told)
+    private void onChanges(final List<Change> received)
     {
         synchronized (calls)
         {
-            final List<Change> changes = apply(told);
+            final List<Change> changes = apply(received);
             if (!changes.isEmpty())
             {
-                tell(changes);
+                notifyListeners(changes);
             }
         }
     }
 
     /** Applies the changes, and returns them with their previous values. Returns none if already applied. */
-    private synchronized List<Change> apply(final List<Change> told)
+    private synchronized List<Change> apply(final List<Change> received)
     {
         final List<Change> changes = new ArrayList<>();
-        if (told.get(0).revision() > revision)
+        if (received.get(0).revision() > revision)
         {
             copy = null;
-            for (final Change change : told)
+            for (final Change change : received)
             {
                 final KeyValue now = change.now().orElse(null);
                 final KeyValue before = now == null ? keys.remove(change.key()) : keys.put(change.key(), now);
@@ -218,12 +218,12 @@ public final class LiveKeys implements AutoCloseable
                     changes.add(Change.between(change.revision(), before, now));
                 }
             }
-            revision = told.get(0).revision();
+            revision = received.get(0).revision();
         }
         return changes;
     }
 
-    private void tell(final List<Change> changes)
+    private void notifyListeners(final List<Change> changes)
     {
         if (isClosed())
         {
@@ -235,7 +235,7 @@ public final class LiveKeys implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            Callers.tell(ex);
+            Callers.report(ex);
             if (hearsOfTheEnd())
             {
                 // The listener gets onEnd, and can start again.

@@ -19,16 +19,16 @@ final class OwnTexts
 
     /** Guarded by this object, like the next two fields. */
     private final Map<String, Own> own = new HashMap<>();
-    private Map<String, String> told = Map.of();
-    private long toldRevision;
+    private Map<String, String> received = Map.of();
+    private long reportedRevision;
     /** Replaced, never modified. */
     private volatile Map<String, String> seen = Map.of();
 
     /** Sets the cluster's values as of a revision. */
-    synchronized void onTold(final Map<String, String> texts, final long revision)
+    synchronized void onReceived(final Map<String, String> texts, final long revision)
     {
-        told = texts;
-        toldRevision = revision;
+        received = texts;
+        reportedRevision = revision;
         own.values().removeIf(mine -> mine.revision() <= revision);
         merge();
     }
@@ -36,7 +36,7 @@ final class OwnTexts
     /** Records a change by this process. A null text is a removal. */
     synchronized void onChanged(final String key, final String text, final long revision)
     {
-        if (revision > toldRevision && (!own.containsKey(key) || revision > own.get(key).revision()))
+        if (revision > reportedRevision && (!own.containsKey(key) || revision > own.get(key).revision()))
         {
             own.put(key, new Own(revision, text));
             merge();
@@ -45,7 +45,7 @@ final class OwnTexts
 
     private void merge()
     {
-        final Map<String, String> next = new TreeMap<>(told);
+        final Map<String, String> next = new TreeMap<>(received);
         own.forEach((key, mine) -> next.put(key, mine.text()));
         next.values().removeIf(text -> text == null);
         seen = Collections.unmodifiableMap(next);

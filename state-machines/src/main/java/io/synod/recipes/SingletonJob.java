@@ -145,7 +145,7 @@ public final class SingletonJob implements AutoCloseable
         catch (final Throwable ex)
         {
             onFailure();
-            Callers.tell(ex);
+            Callers.report(ex);
         }
         finally
         {

@@ -280,7 +280,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
     }
 
     @Override
-    public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> told)
+    public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> afterRelease)
     {
         final boolean isInLine;
         synchronized (this)
@@ -297,7 +297,7 @@ final class Waiter extends StoreUser implements WatchListener, Turn
         turn.completeExceptionally(new LostLockException("the lock was released before it was granted"));
         if (isInLine && lease.isHeld())
         {
-            Outcomes.then(told.get(), (nothing, thrown) -> delete());
+            Outcomes.then(afterRelease.get(), (nothing, thrown) -> delete());
         }
         else if (isInLine)
         {

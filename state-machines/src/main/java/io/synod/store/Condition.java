@@ -32,7 +32,7 @@ public final class Condition
         LESS,
         NOT_EQUAL;
 
-        boolean holds(final int order)
+        boolean isMet(final int order)
         {
             return this == EQUAL ? order == 0 : this == NOT_EQUAL ? order != 0 :
                 this == GREATER ? order > 0 : order < 0;
@@ -117,22 +117,22 @@ public final class Condition
     }
 
     /** Whether it holds for a key that exists. */
-    boolean holds(
+    boolean isMet(
         final byte[] actual, final long version, final long created, final long revision, final long lease)
     {
         return switch (property)
         {
-            case VALUE -> relation.holds(Arrays.compareUnsigned(actual, value));
-            case VERSION -> relation.holds(Long.compare(version, number));
-            case CREATED -> relation.holds(Long.compare(created, number));
-            case REVISION -> relation.holds(Long.compare(revision, number));
-            default -> relation.holds(Long.compare(lease, number));
+            case VALUE -> relation.isMet(Arrays.compareUnsigned(actual, value));
+            case VERSION -> relation.isMet(Long.compare(version, number));
+            case CREATED -> relation.isMet(Long.compare(created, number));
+            case REVISION -> relation.isMet(Long.compare(revision, number));
+            default -> relation.isMet(Long.compare(lease, number));
         };
     }
 
-    boolean holdsWithoutKey()
+    boolean isMetWithoutKey()
     {
-        return property != Property.VALUE && relation.holds(Long.compare(0, number));
+        return property != Property.VALUE && relation.isMet(Long.compare(0, number));
     }
 
     void write(final FieldWriter out)

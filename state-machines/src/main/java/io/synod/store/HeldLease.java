@@ -109,11 +109,11 @@ public final class HeldLease implements AutoCloseable
     void onLost()
     {
         lost.complete(null);
-        List.copyOf(listeners).stream().filter(listeners::remove).forEach(HeldLease::tell);
+        List.copyOf(listeners).stream().filter(listeners::remove).forEach(HeldLease::callSafely);
     }
 
     /** A listener that throws must not keep others from being called, nor other leases from being renewed. */
-    private static void tell(final Runnable listener)
+    private static void callSafely(final Runnable listener)
     {
         try
         {
@@ -121,7 +121,7 @@ public final class HeldLease implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            Uncaught.tell(ex);
+            Uncaught.report(ex);
         }
     }
 

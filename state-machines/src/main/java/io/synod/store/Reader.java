@@ -156,7 +156,7 @@ final class Reader
         final boolean hasOld,
         final FieldWriter answer)
     {
-        checkOldest(fromRevision, keyspace.oldestTold());
+        checkOldest(fromRevision, keyspace.oldestWatchable());
         final int pageLength =
             keyspace.changesFrom(fromRevision, fromPart) > MAX_SCANNED ? LONG_PAGE_LENGTH : PAGE_LENGTH;
         final int countAt = answer.length();

@@ -51,7 +51,7 @@ final class StoreLimit extends ShareLimit
 
     private void publish()
     {
-        share().onHeld(keyspace.heldBytes());
+        share().onRetained(keyspace.retainedBytes());
         rules.onState(keyspace.leases());
         mostHistory = keyspace.mostHistoryBytes();
         exceedsWantedHistory = keyspace.historyBytes() > wantedHistory && keyspace.mostHistoryBytes() > wantedHistory;
@@ -66,7 +66,7 @@ final class StoreLimit extends ShareLimit
         if (hasFreed)
         {
             share().onUsed(keyspace.heapBytes());
-            share().onHeld(keyspace.heldBytes());
+            share().onRetained(keyspace.retainedBytes());
         }
         return hasFreed;
     }
@@ -128,7 +128,7 @@ final class StoreLimit extends ShareLimit
         {
             return Request.of(Request.KEEP_HISTORY, mostWanted);
         }
-        return share().tryTell() ? Request.limit(share().memberId(), share().ownLimit()) : null;
+        return share().tryReport() ? Request.limit(share().memberId(), share().ownLimit()) : null;
     }
 
     @Override

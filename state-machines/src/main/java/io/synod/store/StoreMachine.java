@@ -173,7 +173,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             case Request.BELOW -> end(leaseBelow(in, Request.REVOKE));
             case Request.OF_TENANT -> run(Tenant.read(in), in, command);
             case Request.NO_RIGHT -> throw new Refused(Refusal.NO_RIGHT, keyspace.revision(), in.readText());
-            case Request.LIMIT -> limit.share().onTold(in.readInt(), lastLong(in), command.timeNs());
+            case Request.LIMIT -> limit.share().onReport(in.readInt(), lastLong(in), command.timeNs());
             default -> throw unknown("command", kind);
         }
     }
@@ -418,10 +418,10 @@ public final class StoreMachine implements ReplicatedStateMachine
             {
                 return changes(in);
             }
-            case Request.LEASE -> tell(leaseOf(in.readLong()), in.isAtEnd() ? null : in.readBytes());
+            case Request.LEASE -> writeLease(leaseOf(in.readLong()), in.isAtEnd() ? null : in.readBytes());
             case Request.USERS -> answer.writeBytes(
                 in.readLong() == Keyspace.numberOf(keyspace.users()) ? null : keyspace.users());
-            case Request.BELOW -> tell(leaseBelow(in, Request.LEASE), in.isAtEnd() ? null : in.readBytes());
+            case Request.BELOW -> writeLease(leaseBelow(in, Request.LEASE), in.isAtEnd() ? null : in.readBytes());
             case Request.NO_RIGHT -> throw new Refused(Refusal.NO_RIGHT, keyspace.revision(), in.readText());
             case Request.LEASES -> leases(in.readLong(), lease -> true);
             case Request.OF_TENANT -> answer(Tenant.read(in), in);
@@ -448,7 +448,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         final int kind = in.readByte();
         switch (kind)
         {
-            case Request.LEASE -> tell(below(tenant.prefix(), checked(leaseOf(in.readLong()), tenant::mayUse)),
+            case Request.LEASE -> writeLease(below(tenant.prefix(), checked(leaseOf(in.readLong()), tenant::mayUse)),
                 in.isAtEnd() ? null : in.readBytes());
             case Request.LEASES -> leases(in.readLong(), tenant::mayUse);
             default -> throw unknown("query of a client with a prefix", kind);
@@ -464,7 +464,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     }
 
     /** Writes a lease, and as many of its keys after {@code behind} as fit. */
-    private void tell(final Lease lease, final byte[] behind)
+    private void writeLease(final Lease lease, final byte[] behind)
     {
         answer.writeLong(lease.ttlNs());
         answer.writeLong(keyspace.leases().leftNs(lease));

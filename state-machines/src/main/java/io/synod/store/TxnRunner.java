@@ -74,7 +74,7 @@ final class TxnRunner
         boolean isMet = true;
         for (final Condition condition : outer.conditions)
         {
-            isMet = isMet && holds(condition);
+            isMet = isMet && isMet(condition);
         }
         final List<Op> steps = outer.steps(isMet);
         final List<Branch> inside = new ArrayList<>();
@@ -88,25 +88,25 @@ final class TxnRunner
         return new Branch(isMet, steps, inside);
     }
 
-    private boolean holds(final Condition condition)
+    private boolean isMet(final Condition condition)
     {
         if (condition.range.isSingleKey())
         {
             final Version version = keyspace.get(condition.range.from);
-            return version == null ? condition.holdsWithoutKey() : holds(condition, version);
+            return version == null ? condition.isMetWithoutKey() : isMet(condition, version);
         }
         final boolean[] isEmpty = {true};
-        final boolean holds = keyspace.scan(condition.range.from, condition.range.limit, 0, version ->
+        final boolean isMet = keyspace.scan(condition.range.from, condition.range.limit, 0, version ->
         {
             isEmpty[0] = false;
-            return holds(condition, version);
+            return isMet(condition, version);
         });
-        return isEmpty[0] ? condition.holdsWithoutKey() : holds;
+        return isEmpty[0] ? condition.isMetWithoutKey() : isMet;
     }
 
-    private static boolean holds(final Condition condition, final Version version)
+    private static boolean isMet(final Condition condition, final Version version)
     {
-        return condition.holds(
+        return condition.isMet(
             version.value(), version.number(), version.created(), version.revision(), version.lease());
     }
 

@@ -9,7 +9,7 @@ final class Uncaught
     }
 
     /** Passes it to the thread's uncaught exception handler, which by default prints it. */
-    static void tell(final Throwable thrown)
+    static void report(final Throwable thrown)
     {
         final Thread thread = Thread.currentThread();
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);

@@ -16,7 +16,7 @@ public final class Watch implements AutoCloseable
     private static final long MAX_WAITING_BYTES = 8L << 20;
 
     /** A future that completes when the listener has processed a revision. */
-    private record Awaited(long revision, CompletableFuture<Void> told)
+    private record Awaited(long revision, CompletableFuture<Void> delivered)
     {
     }
 
@@ -37,7 +37,7 @@ public final class Watch implements AutoCloseable
     private long waitingBytes;
     private boolean isRunning;
     /** While {@link #isRunning}, the revision that is being delivered or is delivered next. */
-    private long telling;
+    private long delivering;
     private Runnable onRoom;
     /** The next revision to deliver. Only the {@link Watches} thread changes it. */
     private long next;
@@ -102,13 +102,13 @@ public final class Watch implements AutoCloseable
      */
     public CompletableFuture<Void> toldThrough(final long revision)
     {
-        final CompletableFuture<Void> told = new CompletableFuture<>();
+        final CompletableFuture<Void> delivered = new CompletableFuture<>();
         synchronized (waiting)
         {
-            awaited.add(new Awaited(revision, told));
+            awaited.add(new Awaited(revision, delivered));
         }
         answerAwaited();
-        return told;
+        return delivered;
     }
 
     void answerAwaited()
@@ -130,7 +130,7 @@ public final class Watch implements AutoCloseable
             awaited.removeAll(done);
         }
         // Queue them after the changes that the listener has yet to receive.
-        done.forEach(each -> put(new Call(each.revision + 1, 0, () -> each.told.complete(null))));
+        done.forEach(each -> put(new Call(each.revision + 1, 0, () -> each.delivered.complete(null))));
     }
 
     /**
@@ -147,7 +147,7 @@ public final class Watch implements AutoCloseable
     {
         synchronized (waiting)
         {
-            return Math.max(0, (isRunning ? telling : next()) - 1);
+            return Math.max(0, (isRunning ? delivering : next()) - 1);
         }
     }
 
@@ -165,7 +165,7 @@ public final class Watch implements AutoCloseable
             {
                 if (!mine.isEmpty() && mine.get(0).revision() != change.revision() && !listener.takesManyRevisions())
                 {
-                    tell(List.copyOf(mine));
+                    deliver(List.copyOf(mine));
                     mine.clear();
                 }
                 mine.add(change);
@@ -173,7 +173,7 @@ public final class Watch implements AutoCloseable
         }
         if (!mine.isEmpty())
         {
-            tell(List.copyOf(mine));
+            deliver(List.copyOf(mine));
         }
         synchronized (waiting)
         {
@@ -182,10 +182,10 @@ public final class Watch implements AutoCloseable
         answerAwaited();
     }
 
-    private void tell(final List<Change> changes)
+    private void deliver(final List<Change> changes)
     {
         final long bytes = changes.stream().mapToLong(Change::length).sum();
-        put(new Call(changes.get(0).revision(), bytes, () -> tellNow(changes)));
+        put(new Call(changes.get(0).revision(), bytes, () -> deliverNow(changes)));
     }
 
     private void put(final Call call)
@@ -199,7 +199,7 @@ public final class Watch implements AutoCloseable
                 return;
             }
             isRunning = true;
-            telling = call.revision;
+            delivering = call.revision;
         }
         threads.execute(this::run);
     }
@@ -216,7 +216,7 @@ public final class Watch implements AutoCloseable
                 isRunning = call != null;
                 if (isRunning)
                 {
-                    telling = call.revision;
+                    delivering = call.revision;
                     waitingBytes -= call.bytes;
                 }
                 if (hasRoom(2))
@@ -240,7 +240,7 @@ public final class Watch implements AutoCloseable
         }
     }
 
-    private void tellNow(final List<Change> changes)
+    private void deliverNow(final List<Change> changes)
     {
         try
         {
@@ -249,7 +249,7 @@ public final class Watch implements AutoCloseable
         catch (final Throwable ex)
         {
             // A listener that has missed a change must not get the next one.
-            Uncaught.tell(new IllegalStateException("a watch listener threw at revision " +
+            Uncaught.report(new IllegalStateException("a watch listener threw at revision " +
                 changes.get(0).revision() + ", so the watch has ended: catch the exception, or watch again from " +
                 "that revision when Watch.end() is done", ex));
             endWith(ex);
@@ -283,11 +283,11 @@ public final class Watch implements AutoCloseable
         started.completeExceptionally(why);
         if (ended.completeExceptionally(why))
         {
-            tellEnd(why);
+            notifyEnd(why);
         }
     }
 
-    private void tellEnd(final Throwable why)
+    private void notifyEnd(final Throwable why)
     {
         try
         {
@@ -295,7 +295,7 @@ public final class Watch implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            Uncaught.tell(ex);
+            Uncaught.report(ex);
         }
     }
 

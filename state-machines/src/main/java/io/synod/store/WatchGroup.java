@@ -22,7 +22,7 @@ final class WatchGroup
     private static final int MAX_RANGES_LENGTH = 8 << 10;
     private static final long RETRY_MS = 100;
     /** An empty response that arrives sooner than this was not held back by the member. */
-    private static final long HELD_BACK_NS = 20_000_000L;
+    private static final long DELAY_NS = 20_000_000L;
     private static final long IDLE_MS = 5;
 
     private final StoreLog log;
@@ -36,7 +36,7 @@ final class WatchGroup
     /** The joining watches that the last query covered. */
     private Set<Watch> asked = Set.of();
     /** The watches that received changes from the last response. Their queues may be full. */
-    private final List<Watch> told = new ArrayList<>();
+    private final List<Watch> notified = new ArrayList<>();
     /** The changes received so far of a revision that continues in the next response. */
     private final List<Change> begun = new ArrayList<>();
     private long begunRevision;
@@ -83,7 +83,7 @@ final class WatchGroup
             other.add(watch);
         }
         // Only one group may wait for space in a watch's queue.
-        told.clear();
+        notified.clear();
     }
 
     private void ask()
@@ -125,14 +125,14 @@ final class WatchGroup
     /** Removes watches whose queues are full. They catch up separately once they have space. */
     private void leave()
     {
-        for (final Watch watch : told)
+        for (final Watch watch : notified)
         {
             if (watch.isOpen() && !watch.awaitRoom(() -> threads.executor().execute(() -> owner.follow(watch))))
             {
                 remove(watch);
             }
         }
-        told.clear();
+        notified.clear();
     }
 
     private List<KeyRange> ranges()
@@ -161,13 +161,13 @@ final class WatchGroup
         begunPart = page.nextPart();
         final List<Change> whole = begun.stream().filter(change -> change.revision() < page.nextRevision()).toList();
         begun.removeIf(change -> change.revision() < page.nextRevision());
-        tell(whole, page);
+        deliver(whole, page);
         final boolean isAtEnd = page.nextRevision() > page.revision();
         if (isAtEnd)
         {
             owner.onCaughtUp(this);
         }
-        if (page.changes().isEmpty() && isAtEnd && threads.nowNs() - askedNs < HELD_BACK_NS)
+        if (page.changes().isEmpty() && isAtEnd && threads.nowNs() - askedNs < DELAY_NS)
         {
             later(IDLE_MS);
         }
@@ -178,20 +178,20 @@ final class WatchGroup
     }
 
     /** Delivers the changes, and promotes the joining watches that have caught up with the group. */
-    private void tell(final List<Change> changes, final ChangesPage page)
+    private void deliver(final List<Change> changes, final ChangesPage page)
     {
         final long nextRevision = page.nextRevision();
         watches.forEach(changes, (watch, its) ->
         {
             watch.take(its, nextRevision);
-            told.add(watch);
+            notified.add(watch);
         });
         // A watch that starts at a future revision must not advance the others.
         reached.advance(Math.max(reached.next(), Math.min(nextRevision, page.revision() + 1)));
         for (final Watch watch : asked)
         {
             watch.take(watch.range.of(changes), nextRevision);
-            told.add(watch);
+            notified.add(watch);
             if (watch.next() == reached.next() && joining.remove(watch))
             {
                 watches.add(watch);

@@ -88,20 +88,20 @@ final class WatchIndex
     }
 
     /** Gives each watch the changes of its keys, if there are any. */
-    void forEach(final List<Change> changes, final BiConsumer<Watch, List<Change>> told)
+    void forEach(final List<Change> changes, final BiConsumer<Watch, List<Change>> action)
     {
         if (!singleKeys.isEmpty())
         {
             changes.stream().collect(Collectors.groupingBy(change -> KeyRange.of(change.keyBytes())))
                 .forEach((key, its) -> singleKeys.getOrDefault(key, Collections.emptySet())
-                    .forEach(watch -> told.accept(watch, its)));
+                    .forEach(watch -> action.accept(watch, its)));
         }
         ranges.forEach((range, watches) ->
         {
             final List<Change> its = range.of(changes);
             if (!its.isEmpty())
             {
-                watches.forEach(watch -> told.accept(watch, its));
+                watches.forEach(watch -> action.accept(watch, its));
             }
         });
     }

@@ -10,7 +10,7 @@ final class CopiedTree
     private static final System.Logger LOGGER = System.getLogger("io.synod");
 
     /** The cluster version of release 0.0.3, whose responses lack that field. */
-    private static final int UNTOLD_VERSION = 2;
+    private static final int UNREPORTED_VERSION = 2;
 
     private final Tree tree = new Tree();
     private final Pieces steps = new Pieces();
@@ -156,7 +156,7 @@ final class CopiedTree
             }
         }
         final boolean isLast = in.readBoolean();
-        clusterVersion = in.isAtEnd() ? UNTOLD_VERSION : in.readInt();
+        clusterVersion = in.isAtEnd() ? UNREPORTED_VERSION : in.readInt();
         if (isLast && !isCut)
         {
             isWhole = true;

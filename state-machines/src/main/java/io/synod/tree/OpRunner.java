@@ -35,7 +35,7 @@ final class OpRunner
     }
 
     /** Adds changes that were made elsewhere, so that watchers receive them too. */
-    void tell(final List<NodeChange> others)
+    void addChanges(final List<NodeChange> others)
     {
         changes.addAll(others);
     }

@@ -29,7 +29,7 @@ public final class TreeCopy implements AutoCloseable
     private static final long RETRY_MS = 100;
     private static final long PAUSE_MS = 5;
     /** When nothing has changed, members hold a query for longer than this, unless they have too many queries. */
-    private static final long HELD_BACK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_AGE_MS = 4_000;
 
     private final OrderedLog log;
@@ -164,7 +164,7 @@ public final class TreeCopy implements AutoCloseable
         {
             if (number == asked)
             {
-                onAnswer(answer, ex, clock.nanoTime() - askedNs < HELD_BACK_NS);
+                onAnswer(answer, ex, clock.nanoTime() - askedNs < DELAY_NS);
             }
         });
     }

@@ -79,7 +79,7 @@ final class TreeLimit extends ShareLimit
     @Override
     public byte[] ownCommand()
     {
-        return share().isFilling() && share().tryTell() ?
+        return share().isFilling() && share().tryReport() ?
             TreeRequest.limit(share().memberId(), share().ownLimit()) : null;
     }
 

@@ -60,11 +60,11 @@ public final class TreeMachine implements ReplicatedStateMachine
         this(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_COPIED_BYTES);
     }
 
-    /** For copies of the tree, retains at most {@code mostKept} bytes and sends {@code mostTold} per response. */
-    TreeMachine(final long mostKept, final int mostTold)
+    /** For copies of the tree, retains at most {@code mostKept} bytes and sends {@code mostSent} per response. */
+    TreeMachine(final long mostKept, final int mostSent)
     {
         recent = new RecentSteps(mostKept);
-        copies = new CopyAnswers(tree, recent, mostTold, limit::clusterVersion);
+        copies = new CopyAnswers(tree, recent, mostSent, limit::clusterVersion);
     }
 
     /**
@@ -132,7 +132,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
         catch (final MalformedRecordException ex)
         {
-            tell(origin, TreeError.UNIMPLEMENTED, List.of(), null);
+            publish(origin, TreeError.UNIMPLEMENTED, List.of(), null);
         }
         limit.share().onApplied(tree.heapBytes(), command.timeNs());
         answer(reply);
@@ -152,11 +152,11 @@ public final class TreeMachine implements ReplicatedStateMachine
     {
         switch (kind)
         {
-            case TreeRequest.HELLO -> tell(origin, TreeError.OK, List.of(), null);
+            case TreeRequest.HELLO -> publish(origin, TreeError.OK, List.of(), null);
             case TreeRequest.FOLLOW ->
             {
                 recent.keep(sessions.clock().replicatedNs(), tree.freeze(step), tree.digest());
-                tell(origin, TreeError.OK, List.of(), null);
+                publish(origin, TreeError.OK, List.of(), null);
             }
             case TreeRequest.OPEN -> open(origin, in.readBytesOrNull(), in.readInt());
             case TreeRequest.ATTACH -> attach(origin, in.readLong(), in.readBytesOrNull(), in.readInt(),
@@ -170,15 +170,15 @@ public final class TreeMachine implements ReplicatedStateMachine
             case TreeRequest.SWEEP ->
             {
                 sweep(tree.mortal(), timeMs);
-                tell(origin, TreeError.OK, List.of(), null);
+                publish(origin, TreeError.OK, List.of(), null);
             }
-            case TreeRequest.FORBIDDEN -> tell(origin, TreeError.NO_AUTH, List.of(), null);
+            case TreeRequest.FORBIDDEN -> publish(origin, TreeError.NO_AUTH, List.of(), null);
             case TreeRequest.LIMIT ->
-                limit.share().onTold(in.readInt(), in.readLong(), TimeUnit.MILLISECONDS.toNanos(timeMs));
+                limit.share().onReport(in.readInt(), in.readLong(), TimeUnit.MILLISECONDS.toNanos(timeMs));
             case TreeRequest.NO_ROOM ->
             {
                 tree.next();
-                tell(origin, TreeError.QUOTA_EXCEEDED, List.of(), null);
+                publish(origin, TreeError.QUOTA_EXCEEDED, List.of(), null);
             }
             default -> throw new MalformedRecordException("a command of kind " + kind + " is not known");
         }
@@ -194,19 +194,19 @@ public final class TreeMachine implements ReplicatedStateMachine
                 TreeRequest.MEMBERS_PATH, text.getBytes(StandardCharsets.UTF_8), TreeOp.ANY_VERSION),
                 new OpRunner.Caller(0, List.of(new Identity(Identity.SUPER, "")), timeMs, false));
         }
-        tell(origin, TreeError.OK, List.of(), null);
+        publish(origin, TreeError.OK, List.of(), null);
     }
 
-    private void tell(
+    private void publish(
         final Origin origin, final int newError, final List<OpResult> results, final SessionState session)
     {
         step++;
         error = newError;
         final List<NodeChange> changes = runner.takeChanges();
         final List<byte[]> changedKeys = tree.takeChangedKeys();
-        final TreeFollower told = follower;
+        final TreeFollower current = follower;
         final boolean isKept = recent.areKept(sessions.clock().replicatedNs());
-        if (told == null && !isKept)
+        if (current == null && !isKept)
         {
             return;
         }
@@ -215,9 +215,9 @@ public final class TreeMachine implements ReplicatedStateMachine
         {
             recent.add(applied, changedKeys, tree.digest());
         }
-        if (told != null)
+        if (current != null)
         {
-            told.onApplied(applied);
+            current.onApplied(applied);
         }
     }
 
@@ -238,7 +238,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         {
             timers.schedule(SESSIONS_TIMER, sessions.clock().replicatedNs() + LeaseClock.STEP_NS);
         }
-        tell(origin, TreeError.OK, List.of(), new SessionState(id, timeoutMs, session.attachment()));
+        publish(origin, TreeError.OK, List.of(), new SessionState(id, timeoutMs, session.attachment()));
     }
 
     private void attach(
@@ -247,16 +247,16 @@ public final class TreeMachine implements ReplicatedStateMachine
         final Session session = sessions.get(id);
         if (session == null || session.isLost() || !Arrays.equals(session.password(), password))
         {
-            tell(origin, TreeError.SESSION_EXPIRED, List.of(), null);
+            publish(origin, TreeError.SESSION_EXPIRED, List.of(), null);
             return;
         }
         if (session.attachment() > knownStep)
         {
-            tell(origin, TreeError.SESSION_MOVED, List.of(), null);
+            publish(origin, TreeError.SESSION_MOVED, List.of(), null);
             return;
         }
         sessions.touch(session.with(step + 1, logSession, timeoutMs));
-        tell(origin, TreeError.OK, List.of(), new SessionState(id, timeoutMs, step + 1));
+        publish(origin, TreeError.OK, List.of(), new SessionState(id, timeoutMs, step + 1));
     }
 
     private void touch(final long id)
@@ -284,7 +284,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         {
             end(id);
         }
-        tell(origin, refusal, List.of(), refusal == TreeError.OK ? SessionState.ended(id) : null);
+        publish(origin, refusal, List.of(), refusal == TreeError.OK ? SessionState.ended(id) : null);
     }
 
     /** Ends a session, and deletes its ephemeral nodes in one transaction. */
@@ -305,7 +305,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         final int refusal = refusalOf(change.session(), change.attachment());
         if (refusal != TreeError.OK)
         {
-            tell(origin, refusal, List.of(), null);
+            publish(origin, refusal, List.of(), null);
             return;
         }
         final OpRunner.Caller caller =
@@ -315,7 +315,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         {
             watchMortal();
         }
-        tell(origin, change.isMulti() || results.isEmpty() ? TreeError.OK : results.get(0).error(), results, null);
+        publish(origin, change.isMulti() || results.isEmpty() ? TreeError.OK : results.get(0).error(), results, null);
     }
 
     private void watchMortal()
@@ -332,12 +332,12 @@ public final class TreeMachine implements ReplicatedStateMachine
         tree.next();
         final TreeImport.Result result = TreeImport.add(part, tree);
         number = result.number();
-        runner.tell(result.changes());
+        runner.addChanges(result.changes());
         if (result.error() == TreeError.OK && part.nodes().stream().anyMatch(node -> node.stat().owner() < 0))
         {
             watchMortal();
         }
-        tell(origin, result.error(), List.of(), null);
+        publish(origin, result.error(), List.of(), null);
     }
 
     private static boolean createsMortal(final TreeOp op)
@@ -371,7 +371,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         for (Session next = sessions.ended(); next != null && ended < MAX_ENDED; next = sessions.ended())
         {
             end(next.id());
-            tell(null, TreeError.OK, List.of(), SessionState.ended(next.id()));
+            publish(null, TreeError.OK, List.of(), SessionState.ended(next.id()));
             ended++;
         }
         if (!sessions.isEmpty())
@@ -390,7 +390,7 @@ public final class TreeMachine implements ReplicatedStateMachine
             {
                 tree.next();
                 runner.remove(path, node);
-                tell(null, TreeError.OK, List.of(), null);
+                publish(null, TreeError.OK, List.of(), null);
             }
         }
     }
@@ -403,16 +403,16 @@ public final class TreeMachine implements ReplicatedStateMachine
         tree.leap(Math.max(ofTime, tree.zxid() + RESTORED_GAP));
         sessions.loseAll();
         step++;
-        tellReplaced();
+        notifyReplaced();
     }
 
-    private void tellReplaced()
+    private void notifyReplaced()
     {
         recent.forget(tree.freeze(step), tree.digest());
-        final TreeFollower told = follower;
-        if (told != null)
+        final TreeFollower current = follower;
+        if (current != null)
         {
-            told.onReplaced();
+            current.onReplaced();
         }
     }
 
@@ -435,7 +435,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         step = head.step();
         hasMortal = head.hasMortal();
         limit.share().onUsed(tree.heapBytes());
-        tellReplaced();
+        notifyReplaced();
     }
 
     /** For tests. */

@@ -20,9 +20,9 @@ public record MemberIdentity(long clusterId, int groupId, int memberId)
         require(FieldRules.isMemberId(memberId), "memberId", memberId, "must be in [0, " + Ballot.MAX_MEMBER_ID + "]");
     }
 
-    static void require(final boolean holds, final String option, final long value, final String limit)
+    static void require(final boolean condition, final String option, final long value, final String limit)
     {
-        if (!holds)
+        if (!condition)
         {
             throw new ConfigException("transport." + option + "=" + value + " " + limit);
         }

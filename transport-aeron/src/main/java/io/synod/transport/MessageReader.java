@@ -269,7 +269,7 @@ final class MessageReader
         final boolean hasRounds = layout.version() >= HeartbeatDecoder.readRoundSinceVersion();
         final long readRound = hasRounds ? heartbeat.readRound() : 0;
         final long answeredRound = hasRounds ? heartbeat.answeredRound() : 0;
-        final long holdsBackNs = hasRounds ? heartbeat.holdsBackNs() : 0;
+        final long decisionDelayNs = hasRounds ? heartbeat.holdsBackNs() : 0;
         if (!layout.isNewer() && (heartbeat.flags().getRaw() & ~KNOWN_LINK_FLAGS) != 0)
         {
             return FrameError.FLAGS;
@@ -279,7 +279,7 @@ final class MessageReader
                 heartbeat.flags().leaderAlive(), heartbeat.flags().quorumConnected())
             .log(chainBallot, acceptedThrough, decidedThrough)
             .reads(readRound, answeredRound)
-            .holdsBack(holdsBackNs)
+            .decisionDelay(decisionDelayNs)
             .lacksRoom(heartbeat.flags().lacksRoom());
         readLink(layout.version());
         inbox.onHeartbeat(from, heartbeatRecord);

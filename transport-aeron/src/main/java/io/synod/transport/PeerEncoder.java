@@ -178,7 +178,7 @@ public final class PeerEncoder implements Outbox
             .decidedThrough(heartbeat.decidedThrough())
             .readRound(heartbeat.readRound())
             .answeredRound(heartbeat.answeredRound())
-            .holdsBackNs(heartbeat.holdsBackNs())
+            .holdsBackNs(heartbeat.decisionDelayNs())
             .sentNs(heartbeat.sentNs())
             .echoNs(heartbeat.echoNs())
             .sendingLength(heartbeat.sendingLength())

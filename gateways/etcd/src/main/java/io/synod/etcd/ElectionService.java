@@ -119,7 +119,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
     {
         private final ByteString name;
         private final SharedObserver<LeaderResponse> answers;
-        private long toldRevision;
+        private long reportedRevision;
         private Watch watch;
 
         private Observation(final ByteString name, final StreamObserver<LeaderResponse> observer)
@@ -144,7 +144,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
             {
                 if (ex == null)
                 {
-                    tell(first);
+                    send(first);
                 }
                 else
                 {
@@ -153,11 +153,11 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
             }).exceptionally(ex -> null);
         }
 
-        private synchronized void tell(final LockQueue.First first)
+        private synchronized void send(final LockQueue.First first)
         {
-            first.key().filter(leader -> leader.revision() != toldRevision).ifPresent(leader ->
+            first.key().filter(leader -> leader.revision() != reportedRevision).ifPresent(leader ->
             {
-                toldRevision = leader.revision();
+                reportedRevision = leader.revision();
                 answers.send(answer(first.revision(), leader));
             });
             if ((watch == null || watch.end().isDone()) && answers.isOpen())

@@ -214,14 +214,14 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         leader.status().thenAccept(status ->
         {
             final long revision = status.revision();
-            final List<CompletableFuture<?>> told = new ArrayList<>();
+            final List<CompletableFuture<?>> notifications = new ArrayList<>();
             final long before;
             synchronized (this)
             {
                 before = changes;
-                watchers.values().forEach(watcher -> told.add(watcher.toldThrough(revision)));
+                watchers.values().forEach(watcher -> notifications.add(watcher.toldThrough(revision)));
             }
-            CompletableFuture.allOf(told.toArray(CompletableFuture[]::new))
+            CompletableFuture.allOf(notifications.toArray(CompletableFuture[]::new))
                 .thenRun(() -> reportAll(revision, before)).exceptionally(ex -> null);
         }).exceptionally(ex -> null);
     }

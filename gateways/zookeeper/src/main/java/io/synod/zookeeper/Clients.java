@@ -46,7 +46,7 @@ final class Clients implements TreeLine.Listener
     private long ledNs;
     private boolean isSweeping;
     /** When the unconfirmed report of active sessions was sent; 0 if there is none. */
-    private long toldNs;
+    private long reportedNs;
 
     Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterSigns cluster)
     {
@@ -118,7 +118,7 @@ final class Clients implements TreeLine.Listener
     private boolean isStalled()
     {
         return leaderlessNs() > MAX_SILENCE_NS || !cluster.isCurrent().getAsBoolean() ||
-            toldNs != 0 && clock.nanoTime() - toldNs > MAX_SILENCE_NS;
+            reportedNs != 0 && clock.nanoTime() - reportedNs > MAX_SILENCE_NS;
     }
 
     /** The result for health checks. As in ZooKeeper, a server without a leader does not serve. */
@@ -165,7 +165,7 @@ final class Clients implements TreeLine.Listener
         {
             closeAll();
         }
-        if (toldNs != 0)
+        if (reportedNs != 0)
         {
             return;
         }
@@ -173,8 +173,8 @@ final class Clients implements TreeLine.Listener
             bySession.values().stream().filter(Connection::takeHeard).map(Connection::session).sorted().toList();
         if (!heard.isEmpty())
         {
-            toldNs = clock.nanoTime();
-            line.report(origin -> TreeRequest.touch(origin, heard), () -> toldNs = 0);
+            reportedNs = clock.nanoTime();
+            line.report(origin -> TreeRequest.touch(origin, heard), () -> reportedNs = 0);
         }
     }
 

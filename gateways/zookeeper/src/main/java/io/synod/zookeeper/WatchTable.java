@@ -83,8 +83,8 @@ final class WatchTable
         }
     }
 
-    /** Notifies the watchers of a path that are not in {@code told} yet, and adds them to it. */
-    void tell(final int type, final String path, final long zxid, final List<Acl> acl, final Set<Watcher> told)
+    /** Notifies the watchers of a path that are not in {@code notified} yet, and adds them to it. */
+    void trigger(final int type, final String path, final long zxid, final List<Acl> acl, final Set<Watcher> notified)
     {
         final Set<Watcher> next = new HashSet<>(byPath.getOrDefault(path, Map.of()).keySet());
         for (final Watcher watcher : next)
@@ -104,7 +104,7 @@ final class WatchTable
         }
         for (final Watcher watcher : next)
         {
-            if (told.add(watcher))
+            if (notified.add(watcher))
             {
                 watcher.onEvent(type, path, zxid, acl);
             }

@@ -57,21 +57,21 @@ final class Watches
         {
             return;
         }
-        final Set<Watcher> told = new HashSet<>();
+        final Set<Watcher> notified = new HashSet<>();
         switch (change.kind())
         {
-            case CREATED -> data.tell(CREATED, change.path(), change.zxid(), change.acl(), told);
-            case DATA_CHANGED -> data.tell(DATA_CHANGED, change.path(), change.zxid(), change.acl(), told);
+            case CREATED -> data.trigger(CREATED, change.path(), change.zxid(), change.acl(), notified);
+            case DATA_CHANGED -> data.trigger(DATA_CHANGED, change.path(), change.zxid(), change.acl(), notified);
             case DELETED ->
             {
-                data.tell(DELETED, change.path(), change.zxid(), change.acl(), told);
-                children.tell(DELETED, change.path(), change.zxid(), change.acl(), told);
+                data.trigger(DELETED, change.path(), change.zxid(), change.acl(), notified);
+                children.trigger(DELETED, change.path(), change.zxid(), change.acl(), notified);
             }
             default -> throw new IllegalStateException("a change " + change.kind() + " is not known");
         }
         if (change.parentAcl() != null)
         {
-            children.tell(CHILDREN_CHANGED, change.parent(), change.zxid(), change.parentAcl(), new HashSet<>());
+            children.trigger(CHILDREN_CHANGED, change.parent(), change.zxid(), change.parentAcl(), new HashSet<>());
         }
     }
 
@@ -131,7 +131,7 @@ final class Watches
             }
             else
             {
-                tellMissed(watcher, node == null ? DELETED : DATA_CHANGED, path, node);
+                notifyMissed(watcher, node == null ? DELETED : DATA_CHANGED, path, node);
             }
         }
         for (final String path : missed.missing())
@@ -143,7 +143,7 @@ final class Watches
             }
             else
             {
-                tellMissed(watcher, CREATED, path, node);
+                notifyMissed(watcher, CREATED, path, node);
             }
         }
         for (final String path : missed.children())
@@ -155,14 +155,14 @@ final class Watches
             }
             else
             {
-                tellMissed(watcher, node == null ? DELETED : CHILDREN_CHANGED, path, node);
+                notifyMissed(watcher, node == null ? DELETED : CHILDREN_CHANGED, path, node);
             }
         }
         missed.persistent().forEach(path -> watchAlways(path, watcher));
         missed.recursive().forEach(path -> watchAlwaysBelow(path, watcher));
     }
 
-    private static void tellMissed(final Watcher watcher, final int type, final String path, final Znode node)
+    private static void notifyMissed(final Watcher watcher, final int type, final String path, final Znode node)
     {
         watcher.onEvent(type, path, -1, node == null ? List.<Acl>of() : node.acl());
     }

@@ -190,7 +190,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         server = bound.channel();
         reports.listensAt(port());
         final var unused =
-            loop.scheduleWithFixedDelay(this::tellMembers, Clients.TOUCH_MS, Clients.TOUCH_MS, TimeUnit.MILLISECONDS);
+            loop.scheduleWithFixedDelay(this::updateMembers, Clients.TOUCH_MS, Clients.TOUCH_MS, TimeUnit.MILLISECONDS);
         if (!config.containerCheckInterval().equals(GatewayConfig.DEFAULT_CONTAINER_CHECK))
         {
             final long intervalMs = config.containerCheckInterval().toMillis();
@@ -217,7 +217,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /** Keeps the sessions alive. The leader's gateway also updates the member list in {@code /zookeeper/config}. */
-    private void tellMembers()
+    private void updateMembers()
     {
         clients.touch();
         final TreeView view = clients.line().view();

@@ -135,7 +135,7 @@ public final class GatewayRun
         {
             case 0, 1, 2 -> client.leave();
             case 3 -> client.die();
-            case 4, 5, 6 -> member.standStill((long)(random.nextDouble() * random.nextDouble() * 6 * SECOND_NS));
+            case 4, 5, 6 -> member.stalled((long)(random.nextDouble() * random.nextDouble() * 6 * SECOND_NS));
             case 7, 12 -> member.isolate((long)(random.nextDouble() * random.nextDouble() * 20 * SECOND_NS),
                 random.nextBoolean());
             case 8 -> backup = random.nextBoolean() ? tree.save() : backup;

@@ -184,7 +184,7 @@ class LostMemberTest
         }
     }
 
-    private static void standStill(final ServerProcess member)
+    private static void stalled(final ServerProcess member)
     {
         member.pause();
         new SleepingMillisIdleStrategy(PAUSE_MS).idle();
@@ -241,7 +241,7 @@ class LostMemberTest
                 if (fault % 2 == 0)
                 {
                     awaitWork();
-                    standStill(members.get(fault / 2 % MEMBERS));
+                    stalled(members.get(fault / 2 % MEMBERS));
                 }
             }
         }

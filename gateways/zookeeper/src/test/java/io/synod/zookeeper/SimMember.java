@@ -150,7 +150,7 @@ final class SimMember
     }
 
     /** The process is stopped, and goes on later. */
-    void standStill(final long ns)
+    void stalled(final long ns)
     {
         standsUntilNs = tree.nowNs() + ns;
         if (isRunning() && ns > LOG_TIMEOUT_NS)

@@ -14,7 +14,7 @@ final class KeepAlive
         this.name = name;
     }
 
-    void holdIf(final boolean isNeeded)
+    void keepIf(final boolean isNeeded)
     {
         if (isNeeded)
         {

@@ -97,7 +97,7 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Dis
         try
         {
             methods().forEach(method -> method.start(cluster));
-            keepAlive.holdIf(!methods().isEmpty());
+            keepAlive.keepIf(!methods().isEmpty());
             isRunning = true;
         }
         finally

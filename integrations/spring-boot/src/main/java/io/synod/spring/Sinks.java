@@ -67,7 +67,7 @@ final class Sinks
     {
         // This also starts the sinks of an application with lazy initialization.
         sinks = beans.getBeansOfType(JdbcSink.class, false, true);
-        keepAlive.holdIf(!sinks.isEmpty());
+        keepAlive.keepIf(!sinks.isEmpty());
         isRunning = true;
     }
 

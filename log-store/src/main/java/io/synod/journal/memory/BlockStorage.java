@@ -38,7 +38,7 @@ public final class BlockStorage implements Storage
     private final Deque<Runnable> nameChanges = new ArrayDeque<>();
     private final Runnable beforeOperation;
     private long room = Long.MAX_VALUE;
-    private boolean isRoomTold;
+    private boolean isSpaceReported;
     private boolean isSmall;
     private int nameLimit = Integer.MAX_VALUE;
     private long bootId = 1;
@@ -81,7 +81,7 @@ public final class BlockStorage implements Storage
             throw new IllegalStateException("names are not durable: copy before they change, or after forceDirectory");
         }
         copy.room = room;
-        copy.isRoomTold = isRoomTold;
+        copy.isSpaceReported = isSpaceReported;
         copy.isSmall = isSmall;
         copy.nameLimit = nameLimit;
         copy.bootId = bootId;
@@ -182,11 +182,11 @@ public final class BlockStorage implements Storage
         return true;
     }
 
-    /** Always true until {@link #tellRoom} is called, so that a full disk shows only when a file is filled. */
+    /** Always true until {@link #reportSpace} is called, so that a full disk shows only when a file is filled. */
     @Override
     public boolean hasRoomFor(final int length)
     {
-        return !isRoomTold || hasRoom((long)length);
+        return !isSpaceReported || hasRoom((long)length);
     }
 
     @Override
@@ -299,9 +299,9 @@ public final class BlockStorage implements Storage
     }
 
     /** Makes {@link #hasRoomFor(int)} report the real free space from now on. */
-    public void tellRoom()
+    public void reportSpace()
     {
-        isRoomTold = true;
+        isSpaceReported = true;
     }
 
     /** Limits the number of names in the directory. A rename needs room for both names. */

@@ -31,7 +31,7 @@ public final class AeronMemberLinks implements MemberLinks
     private int commandsStreamId;
     private boolean isNew;
     /** The membership that a member last reported; null until then. */
-    private ClusterMembers told;
+    private ClusterMembers reported;
 
     AeronMemberLinks(final SharedChannels shared, final LogRoute route)
     {
@@ -83,7 +83,7 @@ public final class AeronMemberLinks implements MemberLinks
             route.onMembers(newMembers);
             return;
         }
-        told = newMembers;
+        reported = newMembers;
         shared.directory().onReported(newMembers);
     }
 
@@ -93,7 +93,7 @@ public final class AeronMemberLinks implements MemberLinks
         if (route == null)
         {
             // A member reports the membership before the formation id, so it is already known here.
-            shared.directory().replace(formation, told);
+            shared.directory().replace(formation, reported);
         }
     }
 

@@ -114,7 +114,7 @@ public final class ClientConnection implements AutoCloseable
      *
      * @param newCommandsInbox takes commands; null without subscriptions.
      */
-    public void hear(final ReplyInbox newRepliesInbox, final CommandsInbox newCommandsInbox)
+    public void receiveWith(final ReplyInbox newRepliesInbox, final CommandsInbox newCommandsInbox)
     {
         repliesInbox = newRepliesInbox;
         commandsInbox = newCommandsInbox;
@@ -133,7 +133,7 @@ public final class ClientConnection implements AutoCloseable
     {
         sharesCommands = route != null;
         isCarried = sharesCommands;
-        hear(core, core);
+        receiveWith(core, core);
     }
 
     boolean sharesCommands()
@@ -311,9 +311,9 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /** Whether a frame of commands waits because the inbox did not take it. */
-    boolean holdsCommands()
+    boolean hasBlockedCommands()
     {
-        return commands.isHeld();
+        return commands.isBlocked();
     }
 
     /** Whether frames of commands have arrived that {@link #pollCommands} has not seen. */

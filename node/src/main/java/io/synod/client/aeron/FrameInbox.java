@@ -97,7 +97,7 @@ final class FrameInbox
     }
 
     /** Whether the last {@link #poll} stopped at a frame that was not taken. For the thread that handles frames. */
-    boolean isHeld()
+    boolean isBlocked()
     {
         return offset < limit;
     }

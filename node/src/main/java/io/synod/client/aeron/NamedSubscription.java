@@ -91,7 +91,7 @@ public final class NamedSubscription extends WaitingSubscription
         this.fault = fault;
         core = ClientCore.withoutCommands(connection.links(), times, connection.seed());
         position = new PositionSaver(core);
-        connection.hear(core, null);
+        connection.receiveWith(core, null);
         position.save(name, fromSequence);
         connection.tendWith(this::tend);
     }
@@ -365,7 +365,7 @@ public final class NamedSubscription extends WaitingSubscription
     }
 
     @Override
-    protected void letGo()
+    protected void releaseResources()
     {
         try
         {

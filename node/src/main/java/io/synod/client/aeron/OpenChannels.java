@@ -186,7 +186,7 @@ final class OpenChannels
                 openNamedLinks(members);
             }
             channels.advance();
-            tellStates(members.members());
+            publishStates(members.members());
             return workCount + more;
         }
         finally
@@ -208,14 +208,14 @@ final class OpenChannels
         areNamedOpen = true;
     }
 
-    private void tellStates(final long members)
+    private void publishStates(final long members)
     {
         for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
         {
-            links[id].tell(channels.isConnected(id) ? channels.maxWholeLength(id) : 0);
+            links[id].publish(channels.isConnected(id) ? channels.maxWholeLength(id) : 0);
             if (areNamedOpen)
             {
-                namedLinks[id].tell(channels.namedWholeLength(id));
+                namedLinks[id].publish(channels.namedWholeLength(id));
             }
             final String channel = channels.responseChannel(id);
             if (!Objects.equals(channel, links[id].responseChannel()))

@@ -58,20 +58,20 @@ public final class PollingThreads
      * @param listener must neither block nor throw.
      * @return false if it would never be called, because the media driver has dedicated threads or runs elsewhere.
      */
-    public boolean tell(final Runnable listener)
+    public boolean addListener(final Runnable listener)
     {
-        final boolean isTold = mayPollersSleep && driverThread != null;
-        if (isTold)
+        final boolean isNotified = mayPollersSleep && driverThread != null;
+        if (isNotified)
         {
-            pollers.tell(listener);
+            pollers.addListener(listener);
         }
-        return isTold;
+        return isNotified;
     }
 
-    /** Removes a listener that {@link #tell} registered. */
-    public void forget(final Runnable listener)
+    /** Removes a listener that {@link #addListener} registered. */
+    public void removeListener(final Runnable listener)
     {
-        pollers.forget(listener);
+        pollers.removeListener(listener);
     }
 
     /** The threads that take turns at the sockets of the media driver. */

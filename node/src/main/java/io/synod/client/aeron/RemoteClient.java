@@ -84,7 +84,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         this.onClose = onClose;
         core = new ClientCore(
             connection.links(), times, nearest, MAX_REQUESTS, MAX_BYTES, maxCommandLength, connection.seed());
-        connection.hear(core, null);
+        connection.receiveWith(core, null);
     }
 
     /**
@@ -462,7 +462,7 @@ public final class RemoteClient extends UsedHandle implements Appender
     }
 
     @Override
-    protected void letGo()
+    protected void releaseResources()
     {
         try
         {

@@ -148,7 +148,7 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.flush();
         }
-        hasNews = connection.holdsCommands() || core.isTruncated() || core.isReplaced();
+        hasNews = connection.hasBlockedCommands() || core.isTruncated() || core.isReplaced();
         if (isServed != core.isServed())
         {
             isServed = core.isServed();
@@ -180,7 +180,7 @@ public final class RemoteSubscription extends WaitingSubscription
     private void refill()
     {
         int left = MAX_REFILLS;
-        while (left > 0 && !connection.holdsCommands() && connection.work() + connection.pollCommands() > 0)
+        while (left > 0 && !connection.hasBlockedCommands() && connection.work() + connection.pollCommands() > 0)
         {
             left--;
         }
@@ -274,7 +274,7 @@ public final class RemoteSubscription extends WaitingSubscription
             connection.attendUntil(nowNs);
             final int workCount = step(nowNs, 0);
             final boolean hasEnded = core.isTruncated() || core.isReplaced() || connection.hasFailed();
-            return connection.holdsCommands() || hasEnded ? -1 :
+            return connection.hasBlockedCommands() || hasEnded ? -1 :
                 workCount + (connection.hasNewCommands() ? 1 : 0);
         }
         finally
@@ -327,7 +327,7 @@ public final class RemoteSubscription extends WaitingSubscription
     }
 
     @Override
-    protected void letGo()
+    protected void releaseResources()
     {
         try
         {

@@ -100,7 +100,7 @@ public final class SharedChannels
         final TransportConfig config = transport.withSharedDriver(driver.directory());
         return new SharedChannels(config, members, identity, threads, (client, present) -> own.isApart() ?
             new ClientChannels(client, config, present, own) :
-            new ClientChannels(client, config, present, own.host(), own.told().memberId()));
+            new ClientChannels(client, config, present, own.host(), own.advertised().memberId()));
     }
 
     /** Probes the members to explain a wait during which none of them responds. */

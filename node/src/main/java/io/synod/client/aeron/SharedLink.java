@@ -133,7 +133,7 @@ final class SharedLink implements LinkSink
     }
 
     /** Sets the state of the streams, for {@link #isConnected} and {@link #maxWholeLength}. */
-    void tell(final int wholeLength)
+    void publish(final int wholeLength)
     {
         if (wholeLength != maxWholeLength)
         {

@@ -49,7 +49,7 @@ public final class BackupClient implements AutoCloseable
         this.bytesPerSecond = bytesPerSecond;
         core = ClientCore.withoutCommands(connection.links(), ClientTimes.defaults(), connection.seed());
         core.members().asAdministrator();
-        connection.hear(core, new Parts());
+        connection.receiveWith(core, new Parts());
     }
 
     /** Keeps members from recording the following copies as their last backup. See {@link #confirm}. */

@@ -137,14 +137,14 @@ final class CallbackThreads implements Callbacks
     {
         final Worker worker = current.get();
         final long taken = worker == null ? 0 : worker.taken;
-        final boolean isHeldUp = worker != null && worker == seenWorker && taken == seenTaken;
+        final boolean isBlocked = worker != null && worker == seenWorker && taken == seenTaken;
         seenWorker = worker;
         seenTaken = taken;
         isWatched.set(false);
         if (!settled.isEmpty())
         {
             watchIfNeeded();
-            if (isHeldUp && workers.size() < MAX_THREADS)
+            if (isBlocked && workers.size() < MAX_THREADS)
             {
                 replace(worker);
             }

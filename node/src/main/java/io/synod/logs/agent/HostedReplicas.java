@@ -26,7 +26,7 @@ final class HostedReplicas implements Replicas
 
     private final int memberId;
     private final Site site;
-    private final LogHost host;
+    private final LogHost manager;
     private final ReplicaImports imports;
     private final Runnable wake;
     /** The logs that are being opened or deleted. */
@@ -36,11 +36,11 @@ final class HostedReplicas implements Replicas
 
     /** {@code site} has the node's options. */
     HostedReplicas(
-        final int memberId, final Site site, final LogHost host, final ReplicaImports imports, final Runnable wake)
+        final int memberId, final Site site, final LogHost manager, final ReplicaImports imports, final Runnable wake)
     {
         this.memberId = memberId;
         this.site = site;
-        this.host = host;
+        this.manager = manager;
         this.imports = imports;
         this.wake = wake;
     }
@@ -48,7 +48,8 @@ final class HostedReplicas implements Replicas
     @Override
     public Local nodes()
     {
-        return new Local(false, false, MemberSet.EMPTY, rollOf(host.nodes()), false, host.nodes().get(Metric.HEARS),
+        return new Local(
+            false, false, MemberSet.EMPTY, rollOf(manager.nodes()), false, manager.nodes().get(Metric.HEARS),
             null, false);
     }
 
@@ -61,13 +62,13 @@ final class HostedReplicas implements Replicas
     @Override
     public void onUpgraded()
     {
-        host.context().isUpgraded().set(true);
+        manager.context().isUpgraded().set(true);
     }
 
     @Override
     public Site site()
     {
-        final int priority = host.nodes().control().priority(site.priority());
+        final int priority = manager.nodes().control().priority(site.priority());
         return priority == site.priority() ? site : new Site(site.zone(), priority);
     }
 
@@ -75,7 +76,7 @@ final class HostedReplicas implements Replicas
     public void alter(final CatalogEntry entry)
     {
         final int id = entry.id();
-        final HostedLog log = host.log(id);
+        final HostedLog log = manager.log(id);
         if (log == null || busy.containsKey(id))
         {
             return;
@@ -85,14 +86,14 @@ final class HostedReplicas implements Replicas
             (failedNs != null && System.nanoTime() - failedNs >= RETRY_NS))
         {
             unstored.put(id, System.nanoTime());
-            await(id, host.alter(log, entry.options()).thenRun(() -> unstored.remove(id)));
+            await(id, manager.alter(log, entry.options()).thenRun(() -> unstored.remove(id)));
         }
     }
 
     @Override
     public Collection<Integer> ids()
     {
-        return host.logs().stream().map(log -> log.plan().id()).toList();
+        return manager.logs().stream().map(log -> log.plan().id()).toList();
     }
 
     @Override
@@ -102,7 +103,7 @@ final class HostedReplicas implements Replicas
         {
             return Local.BUSY;
         }
-        final HostedLog log = host.log(id);
+        final HostedLog log = manager.log(id);
         if (log == null)
         {
             return imports.failed(id);
@@ -121,15 +122,15 @@ final class HostedReplicas implements Replicas
     @Override
     public String refusalOfReplica(final boolean isNewLog)
     {
-        return host.heap().refusalOfReplica(isNewLog);
+        return manager.heap().refusalOfReplica(isNewLog);
     }
 
     @Override
     public void found(final CatalogEntry entry, final long founders)
     {
         await(entry.id(), imports.prepare(new LogPlan(entry.id(), entry.name(), founders, false, entry.options()))
-            .thenCompose(host::reopen));
-        final HostedLog log = host.log(entry.id());
+            .thenCompose(manager::reopen));
+        final HostedLog log = manager.log(entry.id());
         if (log != null && entry.wanted().leader() == memberId)
         {
             log.metrics().control().leadFirst();
@@ -139,7 +140,8 @@ final class HostedReplicas implements Replicas
     @Override
     public void join(final CatalogEntry entry)
     {
-        await(entry.id(), host.reopen(new LogPlan(entry.id(), entry.name(), MemberSet.EMPTY, true, entry.options())));
+        await(
+            entry.id(), manager.reopen(new LogPlan(entry.id(), entry.name(), MemberSet.EMPTY, true, entry.options())));
     }
 
     @Override
@@ -147,7 +149,7 @@ final class HostedReplicas implements Replicas
     {
         unstored.remove(id);
         imports.forget(id);
-        await(id, host.delete(id));
+        await(id, manager.delete(id));
     }
 
     boolean isBusy(final int id)
@@ -172,7 +174,7 @@ final class HostedReplicas implements Replicas
     @Override
     public void change(final int id, final int epoch, final MemberOrder order)
     {
-        final HostedLog log = host.log(id);
+        final HostedLog log = manager.log(id);
         if (log != null)
         {
             log.change(epoch, order);

@@ -21,16 +21,16 @@ import io.synod.protocol.MemberSet;
 final class HostedSalvage implements Salvage
 {
     private final int memberId;
-    private final LogHost host;
+    private final LogHost manager;
     private final HostedReplicas replicas;
     private final NamedLogs logs;
     /** The reads in flight. Each waits for as long as its log has no leader. */
     private final Map<Integer, CompletableFuture<?>> probes = new HashMap<>();
 
-    HostedSalvage(final int memberId, final LogHost host, final HostedReplicas replicas, final NamedLogs logs)
+    HostedSalvage(final int memberId, final LogHost manager, final HostedReplicas replicas, final NamedLogs logs)
     {
         this.memberId = memberId;
-        this.host = host;
+        this.manager = manager;
         this.replicas = replicas;
         this.logs = logs;
     }
@@ -38,7 +38,7 @@ final class HostedSalvage implements Salvage
     @Override
     public boolean isDamaged(final int id)
     {
-        final HostedLog log = host.log(id);
+        final HostedLog log = manager.log(id);
         return log != null && log.isDamaged();
     }
 
@@ -60,13 +60,13 @@ final class HostedSalvage implements Salvage
     @Override
     public void setAside(final int id, final String cause)
     {
-        replicas.await(id, host.salvage().setAside(id, cause));
+        replicas.await(id, manager.salvage().setAside(id, cause));
     }
 
     @Override
     public Collection<Integer> leftovers()
     {
-        return host.salvage().leftovers();
+        return manager.salvage().leftovers();
     }
 
     @Override
@@ -74,27 +74,27 @@ final class HostedSalvage implements Salvage
     {
         if (!replicas.isBusy(id))
         {
-            replicas.await(id, host.salvage().discardLeftovers(id));
+            replicas.await(id, manager.salvage().discardLeftovers(id));
         }
     }
 
     @Override
     public void stop(final int id, final String cause)
     {
-        host.log(id).fail(new SynodException(Reason.CLUSTER_REPLACED, cause));
+        manager.log(id).fail(new SynodException(Reason.CLUSTER_REPLACED, cause));
     }
 
     @Override
     public CompletableFuture<Contents> inspect(final int id)
     {
-        return host.salvage().inspect(id,
+        return manager.salvage().inspect(id,
             survivor -> new Contents(survivor.chainBallot(), survivor.lastSequence(), survivor.certainSequence()));
     }
 
     @Override
     public void continueAlone(final CatalogEntry entry, final int epoch)
     {
-        replicas.await(entry.id(), host.salvage().continueAlone(
+        replicas.await(entry.id(), manager.salvage().continueAlone(
             new LogPlan(entry.id(), entry.name(), MemberSet.of(memberId), false, entry.options()), epoch));
     }
 }

@@ -116,7 +116,7 @@ public final class LocalSubscription extends WaitingSubscription
     }
 
     @Override
-    protected void letGo()
+    protected void releaseResources()
     {
         waiters.remove(waiter);
         onClose.accept(this);

@@ -22,7 +22,7 @@ public final class Formation implements Beginning
 {
     /** Sends a hello to a member. */
     @FunctionalInterface
-    public interface Voice
+    public interface HelloSender
     {
         boolean sendHello(int to, boolean wantsAnswer, long[] digests);
     }
@@ -36,7 +36,7 @@ public final class Formation implements Beginning
     private final long peers;
     private final RestoreMark restored;
     private final MembersFile file;
-    private final Voice voice;
+    private final HelloSender sender;
     private final MemberAddresses addresses;
     private final long[] digests;
     private final long[][] tables = new long[PeerIdentity.DIGESTS_LENGTH][];
@@ -57,7 +57,7 @@ public final class Formation implements Beginning
         final long ownDigest,
         final RestoreMark restored,
         final MembersFile file,
-        final Voice voice,
+        final HelloSender sender,
         final StartRules rules)
     {
         this.rules = rules;
@@ -66,7 +66,7 @@ public final class Formation implements Beginning
         final long members = addresses.members();
         this.memberId = memberId;
         this.file = file;
-        this.voice = voice;
+        this.sender = sender;
         peers = MemberSet.without(members, memberId);
         final long[] known = file.read();
         isFormed = known != null;
@@ -144,7 +144,7 @@ public final class Formation implements Beginning
         int sent = 0;
         for (int to = MemberSet.first(repliesDue); to != MemberSet.NOBODY; to = MemberSet.next(repliesDue, to))
         {
-            if (voice.sendHello(to, !isFormed, digests))
+            if (sender.sendHello(to, !isFormed, digests))
             {
                 sent++;
             }

@@ -15,7 +15,7 @@ public final class Joining implements Beginning
 {
     /** Sends an application to a member. */
     @FunctionalInterface
-    public interface Voice
+    public interface AdmissionRequester
     {
         boolean sendApplication(int to);
     }
@@ -26,7 +26,7 @@ public final class Joining implements Beginning
     private final long ownDigest;
     private final long peers;
     private final MembershipFile file;
-    private final Voice voice;
+    private final AdmissionRequester requester;
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
@@ -36,13 +36,13 @@ public final class Joining implements Beginning
         final long peers,
         final long ownDigest,
         final MembershipFile file,
-        final Voice voice)
+        final AdmissionRequester requester)
     {
         this.memberId = memberId;
         this.ownDigest = ownDigest;
         this.peers = peers;
         this.file = file;
-        this.voice = voice;
+        this.requester = requester;
         members = file.read();
         if (members != null && Group.digestsIn(members.description())[memberId] != ownDigest)
         {
@@ -62,7 +62,7 @@ public final class Joining implements Beginning
         int sent = 0;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            sent += voice.sendApplication(peer) ? 1 : 0;
+            sent += requester.sendApplication(peer) ? 1 : 0;
         }
         return sent;
     }

@@ -49,7 +49,7 @@ public final class MembershipManager implements Admissions, Greetings
 
     /** A removed member that hears from no voter stops after this time; sooner if a peer has confirmed the removal. */
     private static final long LONELY_NS = 60_000_000_000L;
-    private static final long TOLD_NS = 5 * INTERVAL_NS;
+    private static final long DISMISSED_NS = 5 * INTERVAL_NS;
 
     /** The retry interval for the file. A disk may stay full for a long time, and each attempt blocks. */
     private static final long REWRITE_NS = 1_000_000_000L;
@@ -62,7 +62,7 @@ public final class MembershipManager implements Admissions, Greetings
     private final ReplicaView view;
     private final Group group;
     private final AdmissionSender sender;
-    private final Formation.Voice hellos;
+    private final Formation.HelloSender hellos;
     private final MembershipFile file;
     private final long formation;
     private final long patienceNs;
@@ -153,7 +153,7 @@ public final class MembershipManager implements Admissions, Greetings
             // Delayed, so that a removed or replaced member can still learn of the change.
             streams.follow();
         }
-        if (view.isRemoved() || isToldGone())
+        if (view.isRemoved() || isReportedGone())
         {
             leave();
             return;
@@ -221,7 +221,7 @@ public final class MembershipManager implements Admissions, Greetings
     public long restNs()
     {
         final boolean isChanging = group.epoch() != streams.followedEpoch() || writtenEpoch < group.epoch() ||
-            isToldGone() || replica.role() == Role.LEADER && hasNextVoters();
+            isReportedGone() || replica.role() == Role.LEADER && hasNextVoters();
         if (isChanging)
         {
             return patienceNs;
@@ -295,9 +295,10 @@ public final class MembershipManager implements Admissions, Greetings
         {
             isAlone &= !view.isHeard(id);
         }
-        if (isAlone && nowNs - removedNs >= (isToldGone() ? TOLD_NS : LONELY_NS) && !view.checkDismissed())
+        if (isAlone && nowNs - removedNs >= (isReportedGone() ? DISMISSED_NS : LONELY_NS) && !view.checkDismissed())
         {
-            throw new ConfigException(isToldGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
+            throw new ConfigException(
+                isReportedGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
                 " was removed from the cluster, or replaced, and no longer hears any member. If the cluster is " +
                 "working, this data directory is obsolete. If not, restart this member: the others may need its vote " +
                 "to complete the change.");
@@ -336,7 +337,7 @@ public final class MembershipManager implements Admissions, Greetings
         applicants.hear(from, incarnationDigest, address, nowNs);
         if (!group.membership().isMember(from))
         {
-            tellStranger(from);
+            replyToNonMember(from);
             return;
         }
         if (group.digest(from) == incarnationDigest)
@@ -363,7 +364,7 @@ public final class MembershipManager implements Admissions, Greetings
     }
 
     /** Sends the membership to a non-member. A member removed while it was down would otherwise wait forever. */
-    private void tellStranger(final int id)
+    private void replyToNonMember(final int id)
     {
         if (applicants.isThere(id, nowNs) && applicants.waitedNs(id, nowNs) >= MOVED_NS)
         {
@@ -395,7 +396,7 @@ public final class MembershipManager implements Admissions, Greetings
     }
 
     /** Whether a peer has reported that this member was removed. False once its log reaches a later epoch. */
-    private boolean isToldGone()
+    private boolean isReportedGone()
     {
         return goneEpoch > group.epoch();
     }

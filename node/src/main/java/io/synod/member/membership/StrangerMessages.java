@@ -7,6 +7,6 @@ import io.synod.transport.AdmissionSender;
  * The senders of messages to members that do not know this one yet. Hellos carry its identity and the identities that
  * it knows; admission messages request or grant membership.
  */
-public record StrangerMessages(Formation.Voice hellos, AdmissionSender admissions)
+public record StrangerMessages(Formation.HelloSender hellos, AdmissionSender admissions)
 {
 }

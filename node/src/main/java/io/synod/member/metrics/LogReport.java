@@ -54,7 +54,7 @@ public final class LogReport
             publishedSnapshots = snapshots;
             publish(snapshots.isEmpty() ? null : snapshots.get(0));
         }
-        metrics.set(Metric.LOG_HOLD, keeper.hold().ordinal());
+        metrics.set(Metric.LOG_HOLD, keeper.blocker().ordinal());
         metrics.set(Metric.MISSED_SNAPSHOTS, keeper.missedSnapshots());
         metrics.set(Metric.SNAPSHOT_OUTCOME, keeper.snapshotOutcome().ordinal());
     }

@@ -131,7 +131,7 @@ public final class SnapshotThreads
         {
             synchronized (SnapshotThreads.this)
             {
-                if (work instanceof SnapshotWork snapshot && snapshot.holdsMachine())
+                if (work instanceof SnapshotWork snapshot && snapshot.blocksMachine())
                 {
                     // First in the queue, because its log applies nothing until it has run.
                     waiting.addFirst(new Job(this, work));

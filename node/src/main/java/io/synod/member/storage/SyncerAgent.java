@@ -19,7 +19,7 @@ public final class SyncerAgent implements Agent
     private final Alarms alarms;
     private final Runnable onForced;
     /** The last alarm raised; null while the journal has space. */
-    private AlarmKind told;
+    private AlarmKind reportedAlarm;
     /** The cause in that alarm. It changes with the free space. */
     private String reportedRefusal;
 
@@ -45,24 +45,25 @@ public final class SyncerAgent implements Agent
         {
             onForced.run();
         }
-        if (syncer.isOutOfRoom() ? told == null || !Objects.equals(syncer.refusal(), reportedRefusal) : told != null)
+        if (syncer.isOutOfRoom() ?
+            reportedAlarm == null || !Objects.equals(syncer.refusal(), reportedRefusal) : reportedAlarm != null)
         {
-            tellRoom();
+            reportSpace();
         }
         return workCount;
     }
 
     /** Updates the alarm. The reason why the next file cannot be created may change over time. */
-    private void tellRoom()
+    private void reportSpace()
     {
         final String refusal = syncer.refusal();
         final AlarmKind missing = !syncer.isOutOfRoom() ? null :
             OpenFiles.isCauseOf(refusal) ? AlarmKind.FEW_DESCRIPTORS : AlarmKind.DISK_FULL;
-        if (told == AlarmKind.DISK_FULL && missing != told)
+        if (reportedAlarm == AlarmKind.DISK_FULL && missing != reportedAlarm)
         {
             alarms.clear(AlarmKind.DISK_FULL);
         }
-        told = missing;
+        reportedAlarm = missing;
         reportedRefusal = refusal;
         if (missing != null)
         {

@@ -107,7 +107,7 @@ public final class RawClient implements AutoCloseable
             final Object inbox = Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[]{ReplyInbox.class, AdminReplyInbox.class, CommandsInbox.class}, recorder);
-            connection.hear((ReplyInbox)inbox, (CommandsInbox)inbox);
+            connection.receiveWith((ReplyInbox)inbox, (CommandsInbox)inbox);
         }
 
         private int poll()

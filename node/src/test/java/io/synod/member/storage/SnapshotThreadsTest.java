@@ -90,7 +90,7 @@ final class SnapshotThreadsTest implements SnapshotWork
     }
 
     @Override
-    public boolean holdsMachine()
+    public boolean blocksMachine()
     {
         return false;
     }

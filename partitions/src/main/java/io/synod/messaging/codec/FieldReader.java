@@ -86,9 +86,9 @@ public final class FieldReader extends BoundedReader
         require(isAtEnd(), "there are unexpected trailing bytes");
     }
 
-    public static void require(final boolean holds, final String otherwise)
+    public static void require(final boolean condition, final String otherwise)
     {
-        if (!holds)
+        if (!condition)
         {
             throw new MalformedException(otherwise);
         }

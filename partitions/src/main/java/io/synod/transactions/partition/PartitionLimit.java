@@ -55,7 +55,7 @@ final class PartitionLimit extends ShareLimit
     void onChanged()
     {
         share().onUsed(keyspace.heapBytes());
-        share().onHeld(keyspace.heldBytes() + trail.heapBytes());
+        share().onRetained(keyspace.retainedBytes() + trail.heapBytes());
     }
 
     @Override

@@ -33,8 +33,9 @@ class MessagingMutantTest
             "message.length;\n        if (!isPaused())", "message.length;\n        if (isApplying)"),
         Mutant.of("A paused outbox drops acknowledged messages", CUT, OUTBOX, "queue != null && !isPaused()",
             "queue != null"),
-        Mutant.of("A cut is valid although its pause has expired", CUT, OUTBOX, "return isHeld;", "return true;"),
-        Mutant.of("A pause never expires", CUT, OUTBOX, "timeNs >= heldUntilNs", "timeNs < 0"));
+        Mutant.of(
+        "A cut is valid although its pause has expired", CUT, OUTBOX, "return isPausedByToken;", "return true;"),
+        Mutant.of("A pause never expires", CUT, OUTBOX, "timeNs >= pausedUntilNs", "timeNs < 0"));
 
     private final MutantRunner runner = new MutantRunner(RelaySeeds.class, Messaging.class);
 

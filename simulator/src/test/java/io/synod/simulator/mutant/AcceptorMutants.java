@@ -12,8 +12,8 @@ final class AcceptorMutants
             "if (to == memberId || !isPromiseDurable(promiseBallot))",
             "if (to == memberId)"),
         Mutant.of("An accepted leaves before the entry is durable", "2, I6; history 38", "role/DurabilityGate.java",
-            "        heldPosition = position;",
-            "        heldPosition = position; " +
+            "        retainedPosition = position;",
+            "        retainedPosition = position; " +
                 "acceptedBallot = ballot; acceptedThrough = through; isAcceptedDue = true;"),
         Mutant.of("One finished force releases all that waits for a later one", "2, I6; history 39",
             "role/DurabilityGate.java",
@@ -75,11 +75,11 @@ final class AcceptorMutants
             "            chainFrom = slot;\n",
             ""),
         Mutant.of("A fill keeps an older value that is here", "4.6; history 40", "role/Acceptor.java",
-            "if (holdsValue(entry) && scratch.ballot() >= entry.ballot())",
+            "if (hasValue(entry) && scratch.ballot() >= entry.ballot())",
             "if (journal.read(entry.slot(), scratch))"),
         Mutant.of("A value is accepted again by a member that does not hold it", "4.1; history 17",
             "replica/Follower.java",
-            "else if (fit == Acceptor.Fit.GAP || !acceptor.holdsValue(entry))",
+            "else if (fit == Acceptor.Fit.GAP || !acceptor.hasValue(entry))",
             "else if (fit == Acceptor.Fit.GAP)")
             .and("role/RecoveredSlots.java",
                 "                holders[i] = MemberSet.EMPTY;\n",

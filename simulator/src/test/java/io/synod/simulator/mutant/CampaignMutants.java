@@ -39,8 +39,8 @@ final class CampaignMutants
             ""),
         Mutant.of("What lies behind a damaged slot is vouched for when more comes", "9; history 35",
             "replica/LocalLog.java",
-            "gate.holdAccepted(position, ballot, acceptor.vouchedThrough());",
-            "gate.holdAccepted(position, ballot, acceptor.acceptedThrough());"),
+            "gate.deferAccepted(position, ballot, acceptor.acknowledgedThrough());",
+            "gate.deferAccepted(position, ballot, acceptor.acceptedThrough());"),
 
         // Quorums.
         Mutant.of("A phase-1 quorum is one too small", "1, I8; history 10", "role/Campaign.java",
@@ -85,9 +85,9 @@ final class CampaignMutants
             "if (ballots[i] == Ballot.NONE || ballot < ballots[i])"),
         Mutant.of("The candidate's own value is recovered where it has one", "3.3; history 13",
             "replica/Candidate.java",
-            "            if (!log.acceptor.holdsValue(value))\n",
+            "            if (!log.acceptor.hasValue(value))\n",
             "            journal.read(value.slot(), value);\n" +
-                "            if (!log.acceptor.holdsValue(value))\n"),
+                "            if (!log.acceptor.hasValue(value))\n"),
         Mutant.of("A campaign starts behind what is accepted, not behind what is decided", "3.1 Stuck; history 19",
             "replica/Candidate.java",
             "        final long fromSlot = log.decidedThrough() + 1;\n",

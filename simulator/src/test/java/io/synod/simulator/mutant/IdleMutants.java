@@ -26,7 +26,7 @@ final class IdleMutants
 
     static final List<Mutant> ALL = List.of(
         Mutant.of("A silent node wakes nobody", "V11", PULSES,
-            "host.onLost(peer);",
+            "owner.onLost(peer);",
             ""),
         Mutant.of("A node that returns wakes nobody", "B6", REPLICAS,
             "wakeAll(peer, 0);",

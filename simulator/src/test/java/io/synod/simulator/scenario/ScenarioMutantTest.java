@@ -82,8 +82,8 @@ final class ScenarioMutantTest
                 Patch.of("replica/MemberRole.java", "advice == Elector.Advice.CAMPAIGN && campaign(",
                     "advice == Elector.Advice.CAMPAIGN && !log.hasHole() && campaign(")),
             Broken.of("ack-early", "accepted-leaves-only-when-durable", "!! Agreement",
-                Patch.of("role/DurabilityGate.java", "        heldPosition = position;\n",
-                    "        heldPosition = position; acceptedBallot = ballot; acceptedThrough = through;" +
+                Patch.of("role/DurabilityGate.java", "        retainedPosition = position;\n",
+                    "        retainedPosition = position; acceptedBallot = ballot; acceptedThrough = through;" +
                         " isAcceptedDue = true;\n")),
             Broken.of("promise-early", "a-promise-leaves-only-when-durable", "!! I5",
                 Patch.of("role/DurabilityGate.java",

@@ -15,8 +15,8 @@ public final class HeapShare
     private static final double SHARE = 0.6;
     /** Above this fraction of its limit, a member reports the limit to the others. */
     private static final double NEAR = 0.75;
-    private static final long TELL_INTERVAL_NS = 10_000_000_000L;
-    private static final long FORGET_NS = 3 * TELL_INTERVAL_NS;
+    private static final long REPORT_INTERVAL_NS = 10_000_000_000L;
+    private static final long FORGET_NS = 3 * REPORT_INTERVAL_NS;
     /** The minimum limit, even if the heap is barely enough for the member. */
     private static final long MIN_LIMIT = 4L << 20;
 
@@ -24,12 +24,12 @@ public final class HeapShare
     private static final long MIN_LOG_LIMIT = 32 << 10;
 
     /** A member's reported limit, and the replicated time of the report. */
-    private record Told(long limit, long timeNs)
+    private record Report(long limit, long timeNs)
     {
     }
 
     /** Used by the thread that applies commands. */
-    private final Map<Integer, Told> told = new HashMap<>();
+    private final Map<Integer, Report> reports = new HashMap<>();
 
     private int memberId;
     private boolean isSet;
@@ -39,11 +39,11 @@ public final class HeapShare
     private volatile long others;
     private volatile long otherLogs;
     /** The lowest reported limit. */
-    private volatile long toldLimit = Long.MAX_VALUE;
+    private volatile long reportedLimit = Long.MAX_VALUE;
     private volatile long used;
-    private volatile long held;
-    private boolean hasTold;
-    private long toldNs;
+    private volatile long retained;
+    private boolean hasReported;
+    private long reportedNs;
 
     /** Overrides this member's limit, which otherwise derives from its heap size. Call this before startup. */
     public void set(final long bytes)
@@ -70,26 +70,26 @@ public final class HeapShare
     }
 
     /** Sets what the state holds, including old versions that do not count against its own limit. */
-    public void onHeld(final long bytes)
+    public void onRetained(final long bytes)
     {
-        held = bytes;
+        retained = bytes;
     }
 
     /** Like {@link #onUsed}, and also expires old reports. */
     public void onApplied(final long bytes, final long timeNs)
     {
         used = bytes;
-        if (!told.isEmpty())
+        if (!reports.isEmpty())
         {
-            told.values().removeIf(other -> timeNs - other.timeNs() > FORGET_NS);
-            toldLimit = told.values().stream().mapToLong(Told::limit).reduce(Long.MAX_VALUE, Math::min);
+            reports.values().removeIf(other -> timeNs - other.timeNs() > FORGET_NS);
+            reportedLimit = reports.values().stream().mapToLong(Report::limit).reduce(Long.MAX_VALUE, Math::min);
         }
     }
 
     /** Another member has reported its limit. */
-    public void onTold(final int teller, final long itsLimit, final long timeNs)
+    public void onReport(final int reporter, final long itsLimit, final long timeNs)
     {
-        told.put(teller, new Told(itsLimit, timeNs));
+        reports.put(reporter, new Report(itsLimit, timeNs));
     }
 
     // Called by other threads, too.
@@ -113,15 +113,15 @@ public final class HeapShare
     }
 
     /** The bytes that are unavailable to other state machines. */
-    public long held()
+    public long retained()
     {
-        return Math.max(used, held);
+        return Math.max(used, retained);
     }
 
     /** The effective limit in bytes. */
     public long limit()
     {
-        return Math.min(toldLimit, ownLimit());
+        return Math.min(reportedLimit, ownLimit());
     }
 
     public boolean isReached()
@@ -154,15 +154,15 @@ public final class HeapShare
     }
 
     /** Returns true when it is time to report {@link #ownLimit} again. */
-    public boolean tryTell()
+    public boolean tryReport()
     {
         final long nowNs = System.nanoTime();
-        if (hasTold && nowNs - toldNs < TELL_INTERVAL_NS)
+        if (hasReported && nowNs - reportedNs < REPORT_INTERVAL_NS)
         {
             return false;
         }
-        hasTold = true;
-        toldNs = nowNs;
+        hasReported = true;
+        reportedNs = nowNs;
         return true;
     }
 

@@ -45,7 +45,7 @@ public final class Keyspace
     private long kept;
     private long historyBytes;
     /** Index of the first change that a watch may go on from. */
-    private long told;
+    private long watchable;
     private long compactedBytes;
     /** Since versions were forgotten last: at least as much is forgotten at once. */
     private long addedBytes;
@@ -93,13 +93,13 @@ public final class Keyspace
     }
 
     /** The oldest revision that can be watched from. */
-    public long oldestTold()
+    public long oldestWatchable()
     {
-        if (told == changes.size() || changes.revision(told) == firstRevision + 1)
+        if (watchable == changes.size() || changes.revision(watchable) == firstRevision + 1)
         {
             return firstRevision;
         }
-        return changes.revision(told);
+        return changes.revision(watchable);
     }
 
     /** The revision that the last restore from a backup jumped to; 0 if there was none. */
@@ -138,7 +138,7 @@ public final class Keyspace
     }
 
     /** Like {@link #heapBytes}, but counts all old versions until they are freed: other states cannot use that heap. */
-    public long heldBytes()
+    public long retainedBytes()
     {
         return liveHeap + oldHeap + viewedHeap;
     }
@@ -316,7 +316,7 @@ public final class Keyspace
         historyBytes += added;
         changesBytes += added;
         addedBytes += added;
-        oldHeap += next.heldHeap();
+        oldHeap += next.retainedHeap();
         count(older, -1);
         count(next, 1);
         leases.onChange(older, next);
@@ -401,12 +401,12 @@ public final class Keyspace
             kept++;
         }
         // A reader may be in the middle of the last one.
-        while ((kept - told > MAX_COMPACTED || compactedBytes > MAX_COMPACTED_BYTES) &&
-            changes.revision(told) != changes.revision(kept - 1))
+        while ((kept - watchable > MAX_COMPACTED || compactedBytes > MAX_COMPACTED_BYTES) &&
+            changes.revision(watchable) != changes.revision(kept - 1))
         {
-            for (final long last = changes.revision(told); changes.revision(told) == last; told++)
+            for (final long last = changes.revision(watchable); changes.revision(watchable) == last; watchable++)
             {
-                compactedBytes -= changes.bytes(told);
+                compactedBytes -= changes.bytes(watchable);
             }
         }
     }
@@ -436,14 +436,14 @@ public final class Keyspace
         firstRevision = revision;
         oldest = revision;
         kept = changes.size();
-        told = kept;
+        watchable = kept;
         historyBytes = 0;
         compactedBytes = 0;
     }
 
     private boolean mayForget()
     {
-        return told > 0 && (changes.revision(0) <= retainedAfter ||
+        return watchable > 0 && (changes.revision(0) <= retainedAfter ||
             changesBytes - historyBytes - compactedBytes > mostRetainedBytes);
     }
 
@@ -456,7 +456,7 @@ public final class Keyspace
         }
         for (int i = 0; i < maxVersions && unviewed > 0; i++)
         {
-            viewedHeap -= viewed.element().heldHeap();
+            viewedHeap -= viewed.element().retainedHeap();
             viewed.remove().forgetOlder();
             unviewed--;
         }
@@ -468,8 +468,8 @@ public final class Keyspace
             changesBytes -= changes.bytes(0);
             bytesToForget -= changes.bytes(0);
             final Version version = changes.removeOldest();
-            oldHeap -= version.heldHeap();
-            told--;
+            oldHeap -= version.retainedHeap();
+            watchable--;
             kept--;
             if (version.isDeleted() && tree.get(version.key()) == version)
             {
@@ -478,7 +478,7 @@ public final class Keyspace
             if (version.revision() <= viewedThrough && views.get() > 0)
             {
                 viewed.add(version);
-                viewedHeap += version.heldHeap();
+                viewedHeap += version.retainedHeap();
             }
             else
             {
@@ -487,7 +487,7 @@ public final class Keyspace
         }
     }
 
-    /** Visits changes in order, from a part of a revision that is not below {@link #oldestTold}. */
+    /** Visits changes in order, from a part of a revision that is not below {@link #oldestWatchable}. */
     public void changes(final long fromRevision, final int fromPart, final Predicate<Version> visitor)
     {
         changes.forEach(changes.indexOf(fromRevision, fromPart), visitor);
@@ -509,7 +509,7 @@ public final class Keyspace
         viewedThrough = revision;
         return new KeyspaceView(new KeyspaceView.Head(revision, oldest, mostHistoryBytes,
             leases.clock().replicatedNs(), leases.clock().nowNs(), firstRevision, longestValue, leases.hasOwners()),
-            users, tree.freeze(), changes.freeze(told),
+            users, tree.freeze(), changes.freeze(watchable),
             new ArrayList<>(leases.all().stream().map(KeyspaceView.LeaseState::of).toList()), views::decrementAndGet);
     }
 
@@ -524,7 +524,7 @@ public final class Keyspace
         unviewed = 0;
         kept = 0;
         historyBytes = 0;
-        told = 0;
+        watchable = 0;
         compactedBytes = 0;
         changesBytes = 0;
         forgottenThrough = head.revision();

@@ -248,9 +248,9 @@ public final class KeyspaceView implements AutoCloseable
         }
     }
 
-    private static void require(final boolean holds, final String otherwise) throws IOException
+    private static void require(final boolean condition, final String otherwise) throws IOException
     {
-        if (!holds)
+        if (!condition)
         {
             throw new IOException("the snapshot of the store is malformed: " + otherwise);
         }

@@ -22,7 +22,7 @@ public abstract class ShareLimit implements StateLimit
     @Override
     public final long heapBytes()
     {
-        return share.held();
+        return share.retained();
     }
 
     @Override

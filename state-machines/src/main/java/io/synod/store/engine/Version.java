@@ -144,7 +144,7 @@ public final class Version implements KeyTree.Item
     }
 
     /** The heap bytes that compacting this change frees. */
-    long heldHeap()
+    long retainedHeap()
     {
         return (older == null || older.isDeleted() ? 0 : older.heapSize()) + (isDeleted() ? heapSize() : 0);
     }

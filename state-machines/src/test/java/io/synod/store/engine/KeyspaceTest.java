@@ -159,7 +159,7 @@ class KeyspaceTest
         for (int i = 0; i < 20; i++)
         {
             assertEquals(first, keyspace.oldest());
-            assertEquals(first, keyspace.oldestTold());
+            assertEquals(first, keyspace.oldestWatchable());
             assertEquals(Map.of("b", "2"), read(first, "", null));
             assertEquals(i, keyspace.changesFrom(first, 0));
             restore();
@@ -233,8 +233,8 @@ class KeyspaceTest
         assertEquals(states.get(revision), read(revision, "", null), "revision " + revision);
         final TreeMap<String, String> part = new TreeMap<>(states.get(revision).subMap("key3", "key6"));
         assertEquals(part, read(revision, "key3", "key6"), "revision " + revision);
-        final long told = keyspace.oldestTold() +
-            random.nextInt((int)(keyspace.revision() - keyspace.oldestTold()) + 1);
+        final long told = keyspace.oldestWatchable() +
+            random.nextInt((int)(keyspace.revision() - keyspace.oldestWatchable()) + 1);
         final List<String> found = new ArrayList<>();
         keyspace.changes(told, 0, change ->
             found.add(change.revision() + " " + text(change.key()) +
@@ -288,16 +288,16 @@ class KeyspaceTest
             keyspace.put(bytes("key" + i), new byte[0], 0);
         }
         keyspace.commit();
-        assertEquals(1, keyspace.oldestTold(), "nothing was before");
+        assertEquals(1, keyspace.oldestWatchable(), "nothing was before");
         final long last = keyspace.revision();
         keyspace.put(bytes("next"), new byte[0], 0);
         keyspace.commit();
         keyspace.compact(last + 1);
-        assertEquals(1, keyspace.oldestTold(), "nothing is lost yet");
+        assertEquals(1, keyspace.oldestWatchable(), "nothing is lost yet");
         keyspace.put(bytes("next"), new byte[0], 0);
         keyspace.commit();
         keyspace.compact(last + 2);
-        assertEquals(last + 1, keyspace.oldestTold());
+        assertEquals(last + 1, keyspace.oldestWatchable());
     }
 
     @Test
@@ -312,9 +312,9 @@ class KeyspaceTest
         final long kept = keyspace.revision() - keyspace.oldest() + 1;
         assertEquals(100_000 / (128 + 4 + 100), kept);
         assertEquals(10, keyspace.keys());
-        assertEquals(1 << 12, keyspace.oldest() - keyspace.oldestTold(), "what a watch may go on from");
-        final long oldest = keyspace.oldestTold();
+        assertEquals(1 << 12, keyspace.oldest() - keyspace.oldestWatchable(), "what a watch may go on from");
+        final long oldest = keyspace.oldestWatchable();
         restore();
-        assertEquals(oldest, keyspace.oldestTold());
+        assertEquals(oldest, keyspace.oldestWatchable());
     }
 }

@@ -65,12 +65,12 @@ class RetainedHistoryTest
         change(2_000);
         dropHistory();
         reclaim();
-        final long extra = retaining.heldBytes() - plain.heldBytes();
+        final long extra = retaining.retainedBytes() - plain.retainedBytes();
         assertTrue(extra > LIMIT / 4 && extra <= 2 * LIMIT, () -> extra + " bytes are retained");
 
         retaining.retain(Long.MAX_VALUE, LIMIT);
         reclaim();
-        assertEquals(plain.heldBytes(), retaining.heldBytes());
+        assertEquals(plain.retainedBytes(), retaining.retainedBytes());
     }
 
     private void change(final int transactions)

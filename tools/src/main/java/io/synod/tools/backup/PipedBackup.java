@@ -43,7 +43,7 @@ final class PipedBackup implements BackupOutput
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
 
     /** The latest piece, which is held back because it may contain the end of the backup. */
-    private byte[] held = {};
+    private byte[] buffered = {};
     private boolean isBegun;
     private long waitingSeen;
     private long changedNs = System.nanoTime();
@@ -90,8 +90,8 @@ final class PipedBackup implements BackupOutput
         isBegun = true;
         final byte[] next = new byte[length];
         buffer.getBytes(index, next);
-        leave(held);
-        held = next;
+        leave(buffered);
+        buffered = next;
     }
 
     private void leave(final byte[] piece)
@@ -134,7 +134,7 @@ final class PipedBackup implements BackupOutput
     {
         then(sync);
         await();
-        leave(held);
+        leave(buffered);
         then(sync);
         await();
     }

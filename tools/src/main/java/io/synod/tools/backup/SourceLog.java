@@ -46,8 +46,8 @@ record SourceLog(
         /** The state machine of an atomic appender's target only tracks duplicates. */
         static Rank of(final int id, final LogOptions options)
         {
-            final boolean mayHoldPositions = options.machine().isPresent() && !AtomicAppender.isTarget(options);
-            return id == 0 ? MAIN : mayHoldPositions ? POSITIONS : RECORDS;
+            final boolean mayContainPositions = options.machine().isPresent() && !AtomicAppender.isTarget(options);
+            return id == 0 ? MAIN : mayContainPositions ? POSITIONS : RECORDS;
         }
     }
 

@@ -35,12 +35,12 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         }
         catch (final Error ex)
         {
-            tell(ex, commandLine.getErr());
+            print(ex, commandLine.getErr());
             return Exit.FAULT;
         }
     }
 
-    private static void tell(final Error error, final PrintWriter err)
+    private static void print(final Error error, final PrintWriter err)
     {
         try
         {

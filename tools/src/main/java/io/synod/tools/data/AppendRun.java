@@ -54,7 +54,7 @@ final class AppendRun implements AckHandler
     private long nowNs;
     private long movedNs;
     private boolean wasConnected;
-    private long obstacleTold;
+    private long reportedObstacle;
     private long acknowledged;
     private long unknown;
     private long refused;
@@ -107,7 +107,7 @@ final class AppendRun implements AckHandler
                 pacer.start(nowNs);
             }
             workCount += wasConnected ? offer() : 0;
-            tellWait();
+            printWait();
             isOver = (isComplete() || refused > 0) && appender.inFlight() == 0 || hasTimedOut() ||
                 isStopped.getAsBoolean();
             idle.idle(workCount);
@@ -177,7 +177,7 @@ final class AppendRun implements AckHandler
     private void refuse()
     {
         refused++;
-        tell("synod append: line " + lineNumber + " is refused: " + next.length +
+        report("synod append: line " + lineNumber + " is refused: " + next.length +
             " bytes, a command has at most " + appender.maxCommandLength() + "; " +
             Appender.describe(Appender.TOO_LONG));
         waiting.add(new Waiting(lineNumber, nowNs, true));
@@ -199,7 +199,7 @@ final class AppendRun implements AckHandler
     {
         refused++;
         movedNs = nowNs;
-        tell("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
+        report("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
             Appender.describe(reason));
         print("refused");
         printRefused();
@@ -210,7 +210,7 @@ final class AppendRun implements AckHandler
     {
         unknown++;
         movedNs = nowNs;
-        tell("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired before the " +
+        report("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired before the " +
             "line was acknowledged; it is in the log at most once");
         print("unknown");
         printRefused();
@@ -233,7 +233,7 @@ final class AppendRun implements AckHandler
         }
     }
 
-    private void tell(final String line)
+    private void report(final String line)
     {
         err.println(line);
         err.flush();
@@ -245,13 +245,13 @@ final class AppendRun implements AckHandler
         return isWaiting && nowNs - movedNs >= timeoutNs;
     }
 
-    private void tellWait()
+    private void printWait()
     {
         final long obstacle = appender.obstacle();
-        if (obstacle != 0 && obstacle != obstacleTold && nowNs - movedNs >= NEWS_NS)
+        if (obstacle != 0 && obstacle != reportedObstacle && nowNs - movedNs >= NEWS_NS)
         {
-            obstacleTold = obstacle;
-            tell("synod append: still retrying: " + Appender.describe(obstacle));
+            reportedObstacle = obstacle;
+            report("synod append: still retrying: " + Appender.describe(obstacle));
         }
     }
 
@@ -277,21 +277,21 @@ final class AppendRun implements AckHandler
     {
         if (lineNumber == 0 && isComplete())
         {
-            tell("0 appended" + (lines.problem() == null ? ": the input was empty" : ""));
+            report("0 appended" + (lines.problem() == null ? ": the input was empty" : ""));
             return;
         }
         if (!wasConnected && !isStopped.getAsBoolean())
         {
-            tell("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
+            report("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
                 silence.get().causeOr(Appender.describe(appender.obstacle())));
             return;
         }
         final double rate = acknowledged / Math.max(1e-9, tookNs / 1e9);
-        tell(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
+        report(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
             acknowledged, tookNs / 1e9, rate, latencies.full(), unknown, refused));
         if (!isComplete())
         {
-            tell("synod append: " + reasonForStop() + "; line " + (next == null ? lineNumber + 1 : lineNumber) +
+            report("synod append: " + reasonForStop() + "; line " + (next == null ? lineNumber + 1 : lineNumber) +
                 " and those after it were not appended");
         }
     }

@@ -213,7 +213,7 @@ final class TailRun
         final long throughSequence = isFollowing ? Long.MAX_VALUE : endSequence;
         long nowNs = System.nanoTime();
         long servedNs = nowNs;
-        boolean isSilenceTold = false;
+        boolean isSilenceReported = false;
         while (printed < limit && subscription.nextSequence() <= throughSequence && !isStopped.getAsBoolean())
         {
             final long beforeNs = nowNs;
@@ -231,11 +231,11 @@ final class TailRun
             if (subscription.nextSequence() > next || isFollowing && subscription.isServed())
             {
                 servedNs = nowNs;
-                isSilenceTold = false;
+                isSilenceReported = false;
             }
-            else if (nowNs - servedNs >= timeoutNs && !isSilenceTold)
+            else if (nowNs - servedNs >= timeoutNs && !isSilenceReported)
             {
-                isSilenceTold = true;
+                isSilenceReported = true;
                 complaints.accept((isFollowing ? "no member has responded for " : "received nothing for ") +
                     TimeOption.text(timeoutNs) + ", after sequence " + (subscription.nextSequence() - 1) +
                     (isFollowing ? "; still retrying, run 'synod doctor' to find the cause" : " of " +

@@ -73,8 +73,8 @@ final class Demo
                 load = new Load(appender, plan.source(), plan.pacer());
                 failOver = append(load);
             }
-            tellLoad(load, failOver);
-            tellNetwork();
+            printLoad(load, failOver);
+            printNetwork();
             verify(load);
             stopMembers();
             return Exit.OK;
@@ -156,7 +156,7 @@ final class Demo
         return load.isDone() && (!plan.isKillWanted || failOver.stage() == FailOver.Stage.DONE);
     }
 
-    private void tellLoad(final Load load, final FailOver failOver)
+    private void printLoad(final Load load, final FailOver failOver)
     {
         final Ledger ledger = load.ledger;
         screen.say("");
@@ -174,7 +174,7 @@ final class Demo
         }
     }
 
-    private void tellNetwork() throws InterruptedException
+    private void printNetwork() throws InterruptedException
     {
         final List<LinkStatus> links;
         try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members)))

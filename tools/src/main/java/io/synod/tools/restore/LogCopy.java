@@ -84,7 +84,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
 
     static boolean expires(final LogOptions options)
     {
-        return options.retentionAge().isPresent() && !holdsGroups(options);
+        return options.retentionAge().isPresent() && !containsGroups(options);
     }
 
     LogCopy retainingAll()
@@ -96,11 +96,11 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
     static LogOptions retainingAll(final LogOptions options)
     {
         final LogOptions unlimited = options.withoutRetentionAge().withoutRetentionMaxBytes().withoutRetentionBytes();
-        return holdsGroups(options) ? options :
+        return containsGroups(options) ? options :
             options.machine().isPresent() ? unlimited.withRetentionBytes(EVERYTHING) : unlimited;
     }
 
-    private static boolean holdsGroups(final LogOptions options)
+    private static boolean containsGroups(final LogOptions options)
     {
         return options.machine().filter(TopicLogs.GROUPS_KIND::equals).isPresent();
     }

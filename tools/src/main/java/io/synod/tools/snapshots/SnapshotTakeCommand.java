@@ -85,7 +85,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
                 out.println("member " + id + ": " + describe(answer));
                 if (answer != null && answer.outcome() == SnapshotOutcome.WRITTEN)
                 {
-                    tellIfNothingIsRemoved(admin, member, timeout, out);
+                    printIfNothingIsRemoved(admin, member, timeout, out);
                 }
                 out.flush();
                 written += answer != null && answer.outcome() == SnapshotOutcome.WRITTEN ? 1 : 0;
@@ -101,7 +101,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
     }
 
     /** Warns if a member that is low on disk space does not truncate its log, which was the snapshot's purpose. */
-    private static void tellIfNothingIsRemoved(
+    private static void printIfNothingIsRemoved(
         final ClusterAdmin admin, final Answer member, final Duration timeout, final PrintWriter out)
         throws InterruptedException
     {

@@ -100,7 +100,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         final int exitCode = tell(before, now, silence, present, out);
         if (silence.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
-            StatusWords.tellOfKeys(present.transport().keys(), now, out);
+            StatusWords.printKeyAdvice(present.transport().keys(), now, out);
         }
         LinkWords.print(out, now);
         out.flush();
@@ -147,11 +147,11 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             {
                 out.println("zones: every log survives the loss of any one zone (" + ZoneDiagnosis.layout(now) + ")");
             }
-            tellErrors(now, out);
+            printErrors(now, out);
             return Exit.OK;
         }
         print(symptoms, out);
-        tellErrors(now, out);
+        printErrors(now, out);
         return Exit.FINDING;
     }
 
@@ -205,7 +205,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
     }
 
     /** Prints logged errors. A member that survived them is healthy, but they help an operator to find a cause. */
-    private static void tellErrors(final List<Answer> now, final PrintWriter out)
+    private static void printErrors(final List<Answer> now, final PrintWriter out)
     {
         for (final Answer answer : now)
         {

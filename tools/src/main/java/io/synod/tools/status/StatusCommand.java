@@ -110,7 +110,7 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
             // A member that answers a probe accepts this command's credentials.
             if (silence == null || !silence.probes().areAnyAnswered())
             {
-                StatusWords.tellOfKeys(config.transport().keys(), answers, out);
+                StatusWords.printKeyAdvice(config.transport().keys(), answers, out);
             }
         }
         if (answered == 0)

@@ -111,7 +111,7 @@ final class StatusTable
             case "journalBytes", "snapshotBytes", "lowWater" -> StatusWords.bytes(value);
             case "freeBytes" -> value == LogStatus.UNKNOWN ? "unknown" : StatusWords.bytes(value);
             case "diskGrowth" -> StatusWords.growth(report.counter("freeBytes"), value);
-            case "logHold" -> StatusWords.hold(value);
+            case "logHold" -> StatusWords.blocker(value);
             case "keysFingerprint" -> value == 0 ? "-" : Keys.fingerprintText(value);
             case "hears", "members", "unknownSecret", "awaitedLinks" ->
                 value == MemberSet.EMPTY ? "-" : "members " + MemberSet.toString(value);

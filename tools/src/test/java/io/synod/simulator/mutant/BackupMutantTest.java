@@ -31,7 +31,7 @@ final class BackupMutantTest
 
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("Offsets are copied after their partitions", BACKUP, "tools/backup/SourceLog.java",
-            "mayHoldPositions ? POSITIONS : RECORDS", "mayHoldPositions ? RECORDS : POSITIONS")
+            "mayContainPositions ? POSITIONS : RECORDS", "mayContainPositions ? RECORDS : POSITIONS")
             .shownBy(MutantTargets.SOURCES),
         Mutant.of("A copy may lack what a new leader has only accepted", BACKUP, "tools/backup/SourceState.java",
             "leader -> leader.acceptedThrough", "leader -> leader.decidedThrough").shownBy(MutantTargets.SOURCES),

@@ -30,7 +30,7 @@ final class OpenClusterTest
         final ClientConfig open = ClientConfig.defaults("0=" + host + ":20110");
         final ClientConfig config = open.withTransport(open.transport().withKeys(keys));
         final StringWriter out = new StringWriter();
-        StatusWords.tellOfKeys(config.transport().keys(),
+        StatusWords.printKeyAdvice(config.transport().keys(),
             List.of(new Answer(
                 config.members().address(0), reach, reach == Reach.ANSWERED ? new MemberStatus() : null)),
             new PrintWriter(out, true));

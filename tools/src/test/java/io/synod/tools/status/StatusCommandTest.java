@@ -45,7 +45,7 @@ final class StatusCommandTest
             "hears            members 0, 2",
             "logHold          it retains its entire log: to delete old commands, set retention.bytes and restart it",
             "lowWater         128.0 MiB"), out.toString().lines().skip(3).toList());
-        assertEquals("99", StatusWords.hold(99));
+        assertEquals("99", StatusWords.blocker(99));
         final MemberStatus follower = new MemberStatus();
         follower.alarms = List.of(new Alarm(AlarmKind.DISK_FULL, 0, ""));
         assertEquals("0 B, full", StatusTable.journal(follower));

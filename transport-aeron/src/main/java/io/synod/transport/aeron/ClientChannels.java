@@ -98,7 +98,7 @@ public final class ClientChannels implements AutoCloseable
         final MemberAddresses addresses,
         final ListenAddress own)
     {
-        this(driver, config, addresses, HostNames.SYSTEM, own.host(), own, own.told().memberId());
+        this(driver, config, addresses, HostNames.SYSTEM, own.host(), own, own.advertised().memberId());
     }
 
     private ClientChannels(
@@ -126,7 +126,7 @@ public final class ClientChannels implements AutoCloseable
         udpChannel = !hasUdp ? null : own == null ?
             Channels.ephemeralSubscription(address, aeron.nextCorrelationId()) :
             Channels.subscription(address, own.port());
-        responseChannel = own == null ? null : Channels.udp(own.told().endpoint());
+        responseChannel = own == null ? null : Channels.udp(own.advertised().endpoint());
         udpReplies = udpSubscription(repliesStreamId);
         answers = new FrameSubscriptions(udpReplies, ipcSubscription(repliesStreamId));
         addresses.forEach(member -> addStreams(names, config, member));

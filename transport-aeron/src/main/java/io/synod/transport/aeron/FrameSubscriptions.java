@@ -42,7 +42,7 @@ final class FrameSubscriptions implements AutoCloseable
             listen.apply(names.addressOf(own.host(), option)),
             forOthers == null ? null : listen.apply(forOthers),
             Channels.isBetweenMembers(streamId) ? null :
-                new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.told()), option));
+                new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.advertised()), option));
     }
 
     int poll(final FrameTaker taker, final int fragmentLimit)

@@ -8,12 +8,12 @@ import io.synod.protocol.ConfigException;
  * The address to which a member binds. That is its address in {@code members}, unless the option {@code listen} names
  * another: in a container or behind NAT, the address that others use is not local.
  *
- * @param told    the advertised address, at which others reach the member.
+ * @param advertised    the advertised address, at which others reach the member.
  * @param host    a name or address of this machine; an IPv6 address has no brackets.
  * @param isApart whether {@code listen} is set, in which case the host is used unchanged.
  */
 @Internal
-public record ListenAddress(MemberAddress told, String host, int port, boolean isApart)
+public record ListenAddress(MemberAddress advertised, String host, int port, boolean isApart)
 {
     private static final String FORM = "; it is the address to bind to, for example 0.0.0.0 or 10.0.0.1:20110";
 
@@ -23,21 +23,21 @@ public record ListenAddress(MemberAddress told, String host, int port, boolean i
      *
      * @throws ConfigException if the text has none of these forms.
      */
-    public static ListenAddress of(final MemberAddress told, final String text)
+    public static ListenAddress of(final MemberAddress advertised, final String text)
     {
         if (text.isEmpty())
         {
-            return new ListenAddress(told, told.host(), told.port(), false);
+            return new ListenAddress(advertised, advertised.host(), advertised.port(), false);
         }
         final boolean hasPort = text.lastIndexOf(':') > text.lastIndexOf(']');
-        final Endpoint endpoint = Endpoint.parse(hasPort ? text : text + ':' + told.port());
+        final Endpoint endpoint = Endpoint.parse(hasPort ? text : text + ':' + advertised.port());
         final String problem =
             endpoint.problem() == null ? Endpoint.problemOfHost(endpoint.host()) : endpoint.problem();
         if (problem != null)
         {
             throw new ConfigException("listen=" + text + ' ' + problem + FORM);
         }
-        return new ListenAddress(told, endpoint.host(), endpoint.port(), true);
+        return new ListenAddress(advertised, endpoint.host(), endpoint.port(), true);
     }
 
     /** Host and port as {@code host:port}, with an IPv6 address in brackets. */
@@ -49,7 +49,7 @@ public record ListenAddress(MemberAddress told, String host, int port, boolean i
     /** Whether the member is certainly reachable only from this machine. */
     public boolean isLoopback()
     {
-        return Endpoint.isLoopback(host) && told.isLoopback();
+        return Endpoint.isLoopback(host) && advertised.isLoopback();
     }
 
     /**
@@ -59,12 +59,12 @@ public record ListenAddress(MemberAddress told, String host, int port, boolean i
      */
     public String responseHost(final MemberAddresses members)
     {
-        return !isApart ? told.host() : Endpoint.isNobodys(host) ? OwnHost.towards(members) : host;
+        return !isApart ? advertised.host() : Endpoint.isNobodys(host) ? OwnHost.towards(members) : host;
     }
 
     /** The option that sets this address, for error messages. */
     public String option()
     {
-        return isApart ? "listen=" + endpoint() : "members: '" + told + "'";
+        return isApart ? "listen=" + endpoint() : "members: '" + advertised + "'";
     }
 }

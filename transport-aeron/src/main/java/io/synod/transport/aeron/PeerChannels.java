@@ -62,7 +62,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         final ListenAddress own,
         final HostNames names)
     {
-        memberId = own.told().memberId();
+        memberId = own.advertised().memberId();
         aeron = driver.aeron();
         receiveBufferLimit = DriverContexts.receiveBufferLimit(config);
         this.config = config;

@@ -62,7 +62,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private SetupBudget budget;
     /** Null if there are no keys. */
     private SealedSockets sealed;
-    private SocketSleeper.Ear ear;
+    private SocketSleeper.ReadyFlag readyFlag;
     /** The session of the latest datagram's sender. */
     private Session session;
     /** Whether one read may return several datagrams. */
@@ -109,7 +109,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     {
         super.openDatagramChannel(statusIndicator);
         isCoalescing = isCoalescing && UdpOffload.tryCoalesce(receiveDatagramChannel);
-        ear = sleeper == null ? null : sleeper.hear(receiveDatagramChannel);
+        readyFlag = sleeper == null ? null : sleeper.register(receiveDatagramChannel);
         probes.listen(receiveDatagramChannel);
         routes.listen(receiveDatagramChannel);
     }
@@ -118,7 +118,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
-        final InetSocketAddress first = ear == null || ear.takeReady() ? super.receive(buffer) : null;
+        final InetSocketAddress first = readyFlag == null || readyFlag.takeReady() ? super.receive(buffer) : null;
         fruitfulCycles = first == null ? 0 : Math.min(BACKLOG_CYCLES, fruitfulCycles + 1);
         final int leastLength = fruitfulCycles == BACKLOG_CYCLES ? 0 : LONG_READ;
         int reads = 0;

@@ -60,7 +60,7 @@ public class SendEndpoint extends SendChannelEndpoint
     /** Null if the driver has dedicated threads, which datagrams do not wake. */
     private SocketSleeper sleeper;
     /** The socket's readiness flag; null if there is no sleeper to set it. */
-    private SocketSleeper.Ear ear;
+    private SocketSleeper.ReadyFlag readyFlag;
     /** Null if there are no keys. */
     private SealedSockets sealed;
     /** The session of the latest datagram's sender; null if there are no keys. */
@@ -145,7 +145,7 @@ public class SendEndpoint extends SendChannelEndpoint
         super.openDatagramChannel(statusIndicator);
         if (sleeper != null)
         {
-            ear = sleeper.hear(receiveDatagramChannel);
+            readyFlag = sleeper.register(receiveDatagramChannel);
         }
     }
 
@@ -237,7 +237,7 @@ public class SendEndpoint extends SendChannelEndpoint
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
         final InetSocketAddress source =
-            ear == null ? receiveAtIntervals(buffer) : ear.takeReady() ? super.receive(buffer) : null;
+            readyFlag == null ? receiveAtIntervals(buffer) : readyFlag.takeReady() ? super.receive(buffer) : null;
         if (source == null || sealed == null)
         {
             return source;

@@ -78,15 +78,15 @@ public final class Sleepers
     }
 
     /** Adds a listener that is called when there may be work. It must neither block nor throw. */
-    public synchronized void tell(final Runnable listener)
+    public synchronized void addListener(final Runnable listener)
     {
         final Runnable[] more = Arrays.copyOf(listeners, listeners.length + 1);
         more[more.length - 1] = listener;
         listeners = more;
     }
 
-    /** Removes a listener that {@link #tell} added. */
-    public synchronized void forget(final Runnable listener)
+    /** Removes a listener that {@link #addListener} added. */
+    public synchronized void removeListener(final Runnable listener)
     {
         listeners = Arrays.stream(listeners).filter(known -> known != listener).toArray(Runnable[]::new);
     }

@@ -30,7 +30,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     private boolean hasJustSlept;
 
     /** A socket's readiness flag. A missed update is harmless, as the next sleep or {@link #listen} repeats it. */
-    static final class Ear
+    static final class ReadyFlag
     {
         private boolean isReady = true;
 
@@ -44,14 +44,14 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     }
 
     /** Registers a non-blocking socket, and returns its readiness flag. */
-    Ear hear(final DatagramChannel socket)
+    ReadyFlag register(final DatagramChannel socket)
     {
         try
         {
-            final Ear ear = new Ear();
-            socket.register(selector, SelectionKey.OP_READ, ear);
-            socket.register(arrivals, SelectionKey.OP_READ, ear);
-            return ear;
+            final ReadyFlag flag = new ReadyFlag();
+            socket.register(selector, SelectionKey.OP_READ, flag);
+            socket.register(arrivals, SelectionKey.OP_READ, flag);
+            return flag;
         }
         catch (final IOException ex)
         {
@@ -113,7 +113,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
 
     private static void onReady(final SelectionKey key)
     {
-        ((Ear)key.attachment()).isReady = true;
+        ((ReadyFlag)key.attachment()).isReady = true;
     }
 
     private static Selector open()

@@ -29,13 +29,13 @@ final class AppendReader
      * Greatest number of connections in the map, which may contain closed ones. If there are more, the map is cleared,
      * and commands may be passed to the inbox twice. That is safe, because the log refuses duplicates.
      */
-    private static final int MAX_HELD = 1024;
+    private static final int MAX_RETAINED = 1024;
 
     private final AppendDecoder append = new AppendDecoder();
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
     private final AppendAtomicDecoder atomic = new AppendAtomicDecoder();
     /** For each connection, the first request of a batch for which there was no room. */
-    private final Long2LongHashMap heldRequests = new Long2LongHashMap(NOTHING);
+    private final Long2LongHashMap retainedRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
     private boolean isTaken;
 
@@ -84,7 +84,8 @@ final class AppendReader
         final FrameError refusal = ClientRules.checkRequest(batch.sessionId(), batch.requestId() + count - 1);
         if (refusal == FrameError.NONE && ClientRules.isId(batch.requestId()))
         {
-            isTaken = takeAll(connectionId, heldWithin(connectionId, count), buffer, from, from + layout.bodyLength());
+            isTaken =
+                takeAll(connectionId, retainedWithin(connectionId, count), buffer, from, from + layout.bodyLength());
             return refusal;
         }
         return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;
@@ -110,14 +111,14 @@ final class AppendReader
      * The first request that has not been accepted yet; {@link #NOTHING} if it lies beyond this batch, in another
      * frame.
      */
-    private long heldWithin(final long connectionId, final int count)
+    private long retainedWithin(final long connectionId, final int count)
     {
-        final long held = heldRequests.isEmpty() ? NOTHING : heldRequests.remove(connectionId);
-        return held < batch.requestId() + count ? held : NOTHING;
+        final long retained = retainedRequests.isEmpty() ? NOTHING : retainedRequests.remove(connectionId);
+        return retained < batch.requestId() + count ? retained : NOTHING;
     }
 
     private boolean takeAll(
-        final long connectionId, final long held, final DirectBuffer buffer, final int from, final int limit)
+        final long connectionId, final long retained, final DirectBuffer buffer, final int from, final int limit)
     {
         final long sessionId = batch.sessionId();
         long requestId = batch.requestId();
@@ -125,9 +126,9 @@ final class AppendReader
         {
             final int length = buffer.getInt(at, BodyDecoder.BYTE_ORDER);
             at += LENGTH_LENGTH;
-            if (requestId >= held && !inbox.onAppend(connectionId, sessionId, requestId, buffer, at, length))
+            if (requestId >= retained && !inbox.onAppend(connectionId, sessionId, requestId, buffer, at, length))
             {
-                hold(connectionId, requestId);
+                retain(connectionId, requestId);
                 return false;
             }
             at += length;
@@ -135,12 +136,12 @@ final class AppendReader
         return true;
     }
 
-    private void hold(final long connectionId, final long requestId)
+    private void retain(final long connectionId, final long requestId)
     {
-        if (heldRequests.size() >= MAX_HELD)
+        if (retainedRequests.size() >= MAX_RETAINED)
         {
-            heldRequests.clear();
+            retainedRequests.clear();
         }
-        heldRequests.put(connectionId, requestId);
+        retainedRequests.put(connectionId, requestId);
     }
 }

@@ -137,8 +137,8 @@ final class SleepersTest
             DatagramChannel quiet = open(ports[0]);
             DatagramChannel other = open(ports[1]))
         {
-            final SocketSleeper.Ear ofQuiet = sleeper.hear(quiet);
-            final SocketSleeper.Ear ofOther = sleeper.hear(other);
+            final SocketSleeper.ReadyFlag ofQuiet = sleeper.register(quiet);
+            final SocketSleeper.ReadyFlag ofOther = sleeper.register(other);
             assertTrue(ofQuiet.takeReady() && ofOther.takeReady(), "nothing is known before they are read once");
             sleeper.listen();
             assertFalse(ofQuiet.takeReady() || ofOther.takeReady());
@@ -155,7 +155,7 @@ final class SleepersTest
         final int[] ports = LoopbackPorts.find(host, 1);
         try (SocketSleeper sleeper = new SocketSleeper(); DatagramChannel socket = open(ports[0]))
         {
-            final SocketSleeper.Ear ear = sleeper.hear(socket);
+            final SocketSleeper.ReadyFlag ear = sleeper.register(socket);
             ear.takeReady();
             sendTo(ports[0]);
             sleeper.prepare();

@@ -139,8 +139,8 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         final LeftOut left = data.leftOut();
         tell(StatusWords.number(data.nodes().size()) + " nodes, as they were at zxid 0x" +
             Long.toHexString(data.lastZxid()));
-        tellLeft("sessions (" + left.sessions() + ") with ephemeral nodes", left.ephemeral());
-        tellLeft("quotas", left.quotas());
+        printOmitted("sessions (" + left.sessions() + ") with ephemeral nodes", left.ephemeral());
+        printOmitted("quotas", left.quotas());
         final Map<String, String> strange = new TreeMap<>();
         data.nodes().forEach(node -> node.acl().stream().map(entry -> entry.identity().scheme())
             .filter(scheme -> !SCHEMES.contains(scheme)).forEach(scheme -> strange.putIfAbsent(scheme, node.path())));
@@ -154,7 +154,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         out().println("synod zookeeper import: " + line);
     }
 
-    private void tellLeft(final String what, final List<String> paths)
+    private void printOmitted(final String what, final List<String> paths)
     {
         if (!paths.isEmpty())
         {

@@ -56,7 +56,7 @@ final class ImportRun
     private final Consumer<String> news;
     private final BooleanSupplier isStopped;
     private final Deque<Sent> underWay = new ArrayDeque<>();
-    private long toldNs = System.nanoTime();
+    private long reportedNs = System.nanoTime();
     private int done;
 
     /** Prepares an import. {@code news} receives occasional progress messages. */
@@ -178,9 +178,9 @@ final class ImportRun
     {
         check(answerTo(part));
         final long nowNs = System.nanoTime();
-        if (nowNs - toldNs > NEWS_NS)
+        if (nowNs - reportedNs > NEWS_NS)
         {
-            toldNs = nowNs;
+            reportedNs = nowNs;
             news.accept(progress());
         }
     }

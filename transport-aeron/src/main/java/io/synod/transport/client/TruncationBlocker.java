@@ -5,7 +5,7 @@ import io.synod.annotation.Internal;
 
 /** Why a member is not truncating its log. */
 @Internal
-public enum LogHold
+public enum TruncationBlocker
 {
     /** Nothing prevents truncation, though it may wait for the next snapshot. */
     NOTHING(""),
@@ -25,11 +25,11 @@ public enum LogHold
     /** Only whole files can be deleted, and the last ones are in use. */
     LAST_FILES("its log is already at its minimum size: the disk is too small, or other files are filling it");
 
-    private static final LogHold[] ALL = values();
+    private static final TruncationBlocker[] ALL = values();
 
     private final String reason;
 
-    LogHold(final String reason)
+    TruncationBlocker(final String reason)
     {
         this.reason = reason;
     }
@@ -40,7 +40,7 @@ public enum LogHold
         return reason;
     }
 
-    public static LogHold of(final long code)
+    public static TruncationBlocker of(final long code)
     {
         return ALL[(int)code];
     }
