@@ -75,7 +75,7 @@ public final class Catalog
     Catalog(final int maxLogs)
     {
         this.maxLogs = maxLogs;
-        put(new CatalogEntry(ID, NAME, OPTIONS, 0, 0, Placement.NONE, Roll.NONE, 0, 0));
+        put(new CatalogEntry(ID, NAME, OPTIONS, 0, 0, Placement.NONE, LogMembership.NONE, 0, 0));
     }
 
     /** Returns the sequence of the last command. */
@@ -239,7 +239,7 @@ public final class Catalog
         }
         failures.remove(create.name());
         put(new CatalogEntry(nextId++, create.name(), create.options(), create.token(), revision, Placement.NONE,
-            Roll.NONE, 0, 0));
+            LogMembership.NONE, 0, 0));
         return Status.OK;
     }
 
@@ -317,7 +317,7 @@ public final class Catalog
         }
         else if (update instanceof Update.Report report && entries.containsKey(report.id()))
         {
-            report(entries.get(report.id()), report.roll());
+            report(entries.get(report.id()), report.membership());
         }
         else if (update instanceof Update.Apply apply && entries.containsKey(apply.id()))
         {
@@ -348,7 +348,7 @@ public final class Catalog
         if (log.id() > ID && !entries.containsKey(log.id()) && !ids.containsKey(log.name()) && !isDropped(log.id()))
         {
             put(new CatalogEntry(log.id(), log.name(), log.options(), log.id(), revision, log.placement(),
-                new Roll(1, log.placement().voters(), MemberSet.EMPTY), MemberSet.EMPTY, MemberSet.EMPTY));
+                new LogMembership(1, log.placement().voters(), MemberSet.EMPTY), MemberSet.EMPTY, MemberSet.EMPTY));
             nextId = (int)Math.min(Integer.MAX_VALUE, Math.max(nextId, (long)log.id() + IDS_SKIPPED));
         }
     }
@@ -374,28 +374,29 @@ public final class Catalog
             // The first founders may still form the log, so other founders need another id.
             drop(entry);
             put(new CatalogEntry(
-                nextId++, entry.name(), entry.options(), entry.token(), revision, placement, Roll.NONE, 0, 0));
+                nextId++, entry.name(), entry.options(), entry.token(), revision, placement, LogMembership.NONE, 0, 0));
         }
     }
 
-    private void report(final CatalogEntry entry, final Roll roll)
+    private void report(final CatalogEntry entry, final LogMembership membership)
     {
         final Recovery recovery = recovery(entry.id());
         if (recovery.isPending(entry))
         {
-            if (!recovery.isObsolete(roll))
+            if (!recovery.isObsolete(membership))
             {
                 // The lost nodes are no longer wanted, so the planner chooses running ones.
-                change(entry, new Placement(roll.voters(), MemberSet.EMPTY, MemberSet.first(roll.voters())), roll,
+                change(entry, new Placement(membership.voters(), MemberSet.EMPTY, MemberSet.first(membership.voters())),
+                    membership,
                     MemberSet.EMPTY, MemberSet.EMPTY);
             }
             return;
         }
-        if (roll.epoch() > entry.actual().epoch())
+        if (membership.epoch() > entry.actual().epoch())
         {
-            final long removed = entry.actual().members() & ~roll.members();
+            final long removed = entry.actual().members() & ~membership.members();
             zones = entry.id() == ID ? zones.without(removed) : zones;
-            change(entry, entry.wanted(), roll, entry.absent() & ~removed, entry.applicants());
+            change(entry, entry.wanted(), membership, entry.absent() & ~removed, entry.applicants());
         }
     }
 
@@ -424,7 +425,8 @@ public final class Catalog
     }
 
     private void change(
-        final CatalogEntry entry, final Placement wanted, final Roll actual, final long absent, final long applicants)
+        final CatalogEntry entry, final Placement wanted, final LogMembership actual, final long absent,
+        final long applicants)
     {
         final long stillAbsent = absent & (wanted.members() | actual.members());
         digest -= digestOf(entry);

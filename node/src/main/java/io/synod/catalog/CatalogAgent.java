@@ -111,7 +111,7 @@ public final class CatalogAgent
     {
         // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
         final Replicas.Local own = replicas.replica(Catalog.ID);
-        return (isUnformed && isFounding(own)) || removals.mayRemove(node, replicas.nodes().roll().epoch());
+        return (isUnformed && isFounding(own)) || removals.mayRemove(node, replicas.nodes().membership().epoch());
     }
 
     private static boolean isFounding(final Replicas.Local replica)
@@ -133,7 +133,7 @@ public final class CatalogAgent
         wasFounding = isFounding(own);
         isUnformed = wasFounding && nowNs - foundingSinceNs >= REFUSAL_NS;
         takeResponse(nowNs);
-        start.work(nodes.roll(), own, nowNs);
+        start.work(nodes.membership(), own, nowNs);
         if (own == null || own.isBusy() || !own.isAdmitted())
         {
             awaitCatalog(own, nowNs);
@@ -210,14 +210,14 @@ public final class CatalogAgent
         final List<Update> updates = new ArrayList<>();
         if (maySend)
         {
-            removals.work(catalog, nodes.roll(), updates, nowNs);
+            removals.work(catalog, nodes.membership(), updates, nowNs);
             reportSite(catalog, updates);
         }
         if (maySend && own.isLeader() && isPlanDue)
         {
             isPlanDue = false;
-            removals.expire(catalog, nodes.roll(), updates, nowNs);
-            new Planner(catalog, nodes.roll(), nodes.heard(), presence.recent()).plan(updates, MAX_UPDATES / 2);
+            removals.expire(catalog, nodes.membership(), updates, nowNs);
+            new Planner(catalog, nodes.membership(), nodes.heard(), presence.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
         // A node that has just started does not hear all others yet.

@@ -239,7 +239,7 @@ final class CatalogCodec
         {
             out.writeByte(REPORT);
             out.writeInt(report.id());
-            writeRoll(out, report.roll());
+            writeMembership(out, report.membership());
         }
         else if (update instanceof Update.Apply apply)
         {
@@ -288,7 +288,7 @@ final class CatalogCodec
         return switch (in.readByte())
         {
             case PLACE -> new Update.Place(in.readInt(), in.readLong(), readPlacement(in));
-            case REPORT -> new Update.Report(in.readInt(), readRoll(in));
+            case REPORT -> new Update.Report(in.readInt(), readMembership(in));
             case APPLY -> new Update.Apply(in.readInt(), readNode(in), in.readBoolean(), in.readBoolean());
             case RESTORED ->
                 new Update.Restored(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), readPlacement(in));
@@ -320,7 +320,7 @@ final class CatalogCodec
         out.writeLong(entry.token());
         out.writeLong(entry.revision());
         writePlacement(out, entry.wanted());
-        writeRoll(out, entry.actual());
+        writeMembership(out, entry.actual());
         out.writeLong(entry.absent());
         out.writeLong(entry.applicants());
     }
@@ -328,7 +328,7 @@ final class CatalogCodec
     static CatalogEntry readEntry(final DataInput in) throws IOException
     {
         return new CatalogEntry(in.readInt(), in.readUTF(), LogOptions.parse(in.readUTF()), in.readLong(),
-            in.readLong(), readPlacement(in), readRoll(in), in.readLong(), in.readLong());
+            in.readLong(), readPlacement(in), readMembership(in), in.readLong(), in.readLong());
     }
 
     private static void writePlacement(final DataOutput out, final Placement placement) throws IOException
@@ -348,16 +348,16 @@ final class CatalogCodec
         return placement;
     }
 
-    static void writeRoll(final DataOutput out, final Roll roll) throws IOException
+    static void writeMembership(final DataOutput out, final LogMembership membership) throws IOException
     {
-        out.writeInt(roll.epoch());
-        out.writeLong(roll.voters());
-        out.writeLong(roll.learners());
+        out.writeInt(membership.epoch());
+        out.writeLong(membership.voters());
+        out.writeLong(membership.learners());
     }
 
-    static Roll readRoll(final DataInput in) throws IOException
+    static LogMembership readMembership(final DataInput in) throws IOException
     {
-        return new Roll(in.readInt(), in.readLong(), in.readLong());
+        return new LogMembership(in.readInt(), in.readLong(), in.readLong());
     }
 
     static int readNode(final DataInput in) throws IOException

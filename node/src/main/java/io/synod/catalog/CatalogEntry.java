@@ -26,7 +26,7 @@ public record CatalogEntry(
     long token,
     long revision,
     Placement wanted,
-    Roll actual,
+    LogMembership actual,
     long absent,
     long applicants)
 {

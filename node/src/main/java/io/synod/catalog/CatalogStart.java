@@ -34,7 +34,7 @@ final class CatalogStart
     }
 
     /** {@code local} is the catalog's replica, or null if there is none. */
-    void work(final Roll nodes, final Replicas.Local local, final long nowNs)
+    void work(final LogMembership nodes, final Replicas.Local local, final long nowNs)
     {
         if (!MemberSet.contains(nodes.members(), nodeId) || (local != null && local.isBusy()))
         {

@@ -6,11 +6,12 @@ import io.synod.LogSurvivors;
 /**
  * A node's response to an inquiry about its replica.
  *
- * @param roll    the membership that the replica knows; {@link Roll#NONE} if it has not started.
+ * @param membership    the membership that the replica knows; {@link LogMembership#NONE} if it has not started.
  * @param heard   the replicas that it hears, itself included; empty unless it runs.
  * @param problem why it has stopped or cannot be read; otherwise empty.
  */
-record Finding(int node, LogSurvivors.State state, Roll roll, long heard, Salvage.Contents contents, String problem)
+record Finding(
+    int node, LogSurvivors.State state, LogMembership membership, long heard, Salvage.Contents contents, String problem)
 {
     LogSurvivors.Replica replica()
     {

@@ -58,11 +58,11 @@ final class Mover
         final List<Update> updates,
         final long nowNs)
     {
-        if (local.roll().epoch() != entry.actual().epoch())
+        if (local.membership().epoch() != entry.actual().epoch())
         {
-            if (local.roll().epoch() > entry.actual().epoch())
+            if (local.membership().epoch() > entry.actual().epoch())
             {
-                updates.add(new Update.Report(entry.id(), local.roll()));
+                updates.add(new Update.Report(entry.id(), local.membership()));
             }
             return true;
         }
@@ -100,7 +100,7 @@ final class Mover
     private void change(final CatalogEntry entry, final Replicas.Local local, final long nowNs)
     {
         final Placement wanted = entry.wanted();
-        final Roll actual = entry.actual();
+        final LogMembership actual = entry.actual();
         final long admitted = entry.applicants() & wanted.members();
         final long promoted = wanted.voters() & actual.learners() & ~entry.absent();
         // Remove a voter only when all remaining voters have the log.

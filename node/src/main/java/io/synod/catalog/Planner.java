@@ -12,7 +12,7 @@ import io.synod.protocol.MemberSet;
  */
 final class Planner
 {
-    private final Roll nodes;
+    private final LogMembership nodes;
     private final long draining;
     /** The nodes that should have replicas, though some may be down. */
     private final long eligible;
@@ -32,7 +32,7 @@ final class Planner
      * @param heard     the nodes that are running.
      * @param following the nodes whose replicas of the catalog are running.
      */
-    Planner(final Catalog catalog, final Roll nodes, final long heard, final long following)
+    Planner(final Catalog catalog, final LogMembership nodes, final long heard, final long following)
     {
         this.nodes = nodes;
         entries = catalog.entries();

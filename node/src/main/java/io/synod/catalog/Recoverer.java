@@ -52,7 +52,7 @@ final class Recoverer
     boolean recover(
         final CatalogEntry entry, final Recovery recovery, final Replicas.Local local, final List<Update> updates)
     {
-        final boolean isObsolete = local != null && recovery.isObsolete(local.roll());
+        final boolean isObsolete = local != null && recovery.isObsolete(local.membership());
         if (!recovery.isPending(entry))
         {
             if (isObsolete || mayBeObsolete(entry, recovery, local))
@@ -120,7 +120,8 @@ final class Recoverer
     private CompletableFuture<Salvage.Contents> inspect(final int id, final Replicas.Local local)
     {
         final boolean isNeedless = local != null && local.fault() == null && (!local.isAdmitted() ||
-            2 * MemberSet.size(local.heard() & local.roll().voters()) > MemberSet.size(local.roll().voters()));
+            2 * MemberSet.size(local.heard() & local.membership().voters()) > MemberSet.size(
+            local.membership().voters()));
         return isNeedless ? CompletableFuture.completedFuture(Salvage.Contents.UNKNOWN) : salvage.inspect(id);
     }
 
@@ -131,18 +132,21 @@ final class Recoverer
         if (local == null)
         {
             // A directory whose plan is damaged has no replica until the plan is written again.
-            return new Finding(nodeId, inspected.isCompletedExceptionally() ? State.EMPTY : State.STOPPED, Roll.NONE,
+            return new Finding(
+                nodeId, inspected.isCompletedExceptionally() ? State.EMPTY : State.STOPPED, LogMembership.NONE,
                 MemberSet.EMPTY, contents, "");
         }
         if (local.fault() != null)
         {
-            return new Finding(nodeId, salvage.isDamaged(entry.id()) ? State.DAMAGED : State.STOPPED, local.roll(),
+            return new Finding(
+                nodeId, salvage.isDamaged(entry.id()) ? State.DAMAGED : State.STOPPED, local.membership(),
                 MemberSet.EMPTY, contents, printable(local.fault()));
         }
         final String problem = inspected.handle((done, ex) ->
             ex == null ? "" : printable(String.valueOf(Causes.unwrap(ex)))).join();
-        return local.isAdmitted() ? new Finding(nodeId, State.RUNNING, local.roll(), local.heard(), contents, problem) :
-            new Finding(nodeId, State.EMPTY, Roll.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
+        return local.isAdmitted() ?
+            new Finding(nodeId, State.RUNNING, local.membership(), local.heard(), contents, problem) :
+            new Finding(nodeId, State.EMPTY, LogMembership.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
     }
 
     private static String printable(final String cause)

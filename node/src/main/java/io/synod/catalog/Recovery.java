@@ -52,21 +52,21 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /** Returns whether a replica that knows this membership is from before the order. */
-    boolean isObsolete(final Roll roll)
+    boolean isObsolete(final LogMembership membership)
     {
-        return roll.epoch() > 0 && roll.epoch() < order.firstEpoch();
+        return membership.epoch() > 0 && membership.epoch() < order.firstEpoch();
     }
 
     /** A stopped replica counts, because a restart brings its vote back without any loss. */
     boolean hasMajority(final CatalogEntry entry)
     {
-        Roll newest = isPending(entry) ? Roll.NONE : entry.actual();
+        LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();
         long votes = MemberSet.EMPTY;
         for (final Finding finding : inquiry.findings())
         {
-            if (!isObsolete(finding.roll()))
+            if (!isObsolete(finding.membership()))
             {
-                newest = finding.roll().epoch() > newest.epoch() ? finding.roll() : newest;
+                newest = finding.membership().epoch() > newest.epoch() ? finding.membership() : newest;
                 votes |= finding.state() == LogSurvivors.State.STOPPED ?
                     MemberSet.of(finding.node()) & ~entry.absent() : finding.heard();
             }
@@ -112,7 +112,7 @@ record Recovery(Inquiry inquiry, Order order)
     /** A leader changes only the recorded membership, so no old replica gets more than one epoch beyond it. */
     Recovery ordered(final Request.Recover request, final CatalogEntry entry)
     {
-        final int highest = inquiry.findings().stream().mapToInt(finding -> finding.roll().epoch())
+        final int highest = inquiry.findings().stream().mapToInt(finding -> finding.membership().epoch())
             .reduce(Math.max(entry.actual().epoch(), order.firstEpoch()), Math::max);
         return new Recovery(Inquiry.NONE, new Order(request.token(), request.survivor(), highest + 2, ""));
     }
@@ -127,7 +127,7 @@ record Recovery(Inquiry inquiry, Order order)
             .reduce(0, Math::max);
         final Comparator<Finding> recency = Comparator
             .comparing((Finding finding) -> finding.contents().lastSequence() >= certain)
-            .thenComparing(finding -> finding.roll().epoch() >= order.firstEpoch() && isPending(entry))
+            .thenComparing(finding -> finding.membership().epoch() >= order.firstEpoch() && isPending(entry))
             .thenComparingLong(finding -> finding.contents().chainBallot())
             .thenComparingLong(finding -> finding.contents().lastSequence())
             .thenComparing(finding -> finding.state() == LogSurvivors.State.RUNNING);

@@ -117,7 +117,7 @@ final class RecoveryCodec
     {
         out.writeByte(finding.node());
         out.writeByte(STATES.indexOf(finding.state()));
-        CatalogCodec.writeRoll(out, finding.roll());
+        CatalogCodec.writeMembership(out, finding.membership());
         out.writeLong(finding.heard());
         out.writeLong(finding.contents().chainBallot());
         out.writeLong(finding.contents().lastSequence());
@@ -133,7 +133,7 @@ final class RecoveryCodec
         {
             throw new IOException("unknown state of a replica");
         }
-        return new Finding(node, STATES.get(state), CatalogCodec.readRoll(in), in.readLong(),
+        return new Finding(node, STATES.get(state), CatalogCodec.readMembership(in), in.readLong(),
             new Salvage.Contents(in.readLong(), in.readLong(), in.readLong()), in.readUTF());
     }
 }

@@ -51,7 +51,7 @@ final class Removals
     }
 
     /** Call this only when the local catalog has applied all updates that succeeded. */
-    void work(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
+    void work(final Catalog catalog, final LogMembership nodes, final List<Update> updates, final long nowNs)
     {
         if (nodes.epoch() != removable.epoch)
         {
@@ -95,7 +95,7 @@ final class Removals
     }
 
     /** On the catalog's leader: clears the marks of earlier epochs, and those that are no longer renewed. */
-    void expire(final Catalog catalog, final Roll nodes, final List<Update> updates, final long nowNs)
+    void expire(final Catalog catalog, final LogMembership nodes, final List<Update> updates, final long nowNs)
     {
         final long draining = catalog.draining();
         for (int node = MemberSet.first(draining); node != MemberSet.NOBODY; node = MemberSet.next(draining, node))

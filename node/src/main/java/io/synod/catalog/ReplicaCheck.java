@@ -69,7 +69,7 @@ public final class ReplicaCheck
         {
             final int id = entry.id();
             final Replicas.Local local = replicas.replica(id);
-            final boolean isOwed = isCurrent && isOwed(entry, local, nodes.roll().voters() & ~catalog.draining());
+            final boolean isOwed = isCurrent && isOwed(entry, local, nodes.membership().voters() & ~catalog.draining());
             final String lack = isOwed && !isOnlyBusy(id, local) ? lackOf(entry, local) : null;
             final long lost = entry.actual().voters() &
                 (entry.absent() | (lack == null || isAdmitted(local) ? MemberSet.EMPTY : MemberSet.of(nodeId)));
@@ -123,7 +123,7 @@ public final class ReplicaCheck
     {
         final Replicas.Local own = replicas.replica(Catalog.ID);
         return !hasLeader && own != null && !own.isBusy() && (own.isAdmitted() ||
-            (!own.isJoining() && own.fault() == null) || !MemberSet.contains(nodes.roll().voters(), nodeId));
+            (!own.isJoining() && own.fault() == null) || !MemberSet.contains(nodes.membership().voters(), nodeId));
     }
 
     private boolean hasLasted(final int id, final Map<Integer, Long> hopeless, final long nowNs)
@@ -171,7 +171,7 @@ public final class ReplicaCheck
         {
             return local.fault() == null ? "it waits to be admitted by the log's leader" : local.fault();
         }
-        final long voters = local.roll().voters() & entry.actual().voters() & ~entry.absent();
+        final long voters = local.membership().voters() & entry.actual().voters() & ~entry.absent();
         return MemberSet.contains(voters, nodeId) ? null : "it is copying the log";
     }
 

@@ -35,7 +35,7 @@ final class ReplicaKeeper
         joining.entrySet().removeIf(began ->
         {
             final Replicas.Local local = replicas.replica(began.getKey());
-            return local == null || MemberSet.contains(local.roll().voters(), nodeId) || local.fault() != null ||
+            return local == null || MemberSet.contains(local.membership().voters(), nodeId) || local.fault() != null ||
                 nowNs - began.getValue() >= (local.isAdmitted() ? COPY_NS : ADMISSION_NS);
         });
     }
@@ -101,7 +101,7 @@ final class ReplicaKeeper
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
         return !MemberSet.contains(entry.actual().members(), nodeId) &&
-            (!isWanted || (local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch()));
+            (!isWanted || (local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch()));
     }
 
     /** The log exists, so this node only joins it: a founder could form an empty log in its place. */
@@ -131,7 +131,7 @@ final class ReplicaKeeper
     private boolean confirm(final CatalogEntry entry, final Replicas.Local local, final List<Update> updates)
     {
         final boolean isAbsent = MemberSet.contains(entry.absent(), nodeId);
-        if (isAbsent && local != null && local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch())
+        if (isAbsent && local != null && local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch())
         {
             updates.add(new Update.Apply(entry.id(), nodeId, false, false));
         }

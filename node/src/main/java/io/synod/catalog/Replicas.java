@@ -14,7 +14,8 @@ public interface Replicas
      * @param isBusy    whether it is being opened or deleted. The other components then mean nothing.
      * @param isJoining whether it was opened to join its log, and not to found it.
      * @param founders  means nothing if it is joining.
-     * @param roll      the newest membership that it would still know after a crash; {@link Roll#NONE} until it has
+     * @param membership      the newest membership that it would still know after a crash; {@link LogMembership#NONE}
+     *     until it has
      *                  founded the log or was admitted.
      * @param heard     the members that it hears, itself included.
      * @param fault     why it has stopped; null while it runs.
@@ -24,18 +25,18 @@ public interface Replicas
         boolean isBusy,
         boolean isJoining,
         long founders,
-        Roll roll,
+        LogMembership membership,
         boolean isLeader,
         long heard,
         String fault,
         boolean isRemoved)
     {
         /** A replica that is being opened or deleted. */
-        public static final Local BUSY = new Local(true, false, 0, Roll.NONE, false, 0, null, false);
+        public static final Local BUSY = new Local(true, false, 0, LogMembership.NONE, false, 0, null, false);
 
         boolean isAdmitted()
         {
-            return roll.epoch() > 0;
+            return membership.epoch() > 0;
         }
     }
 

@@ -28,7 +28,7 @@ sealed interface Update
     }
 
     /** The leader of a log reports its durable membership. */
-    record Report(int id, Roll roll) implements Update
+    record Report(int id, LogMembership membership) implements Update
     {
     }
 

@@ -20,21 +20,21 @@ public final class ZoneCheck
     private static final int LEAST_REPLICAS = 3;
 
     private final Zones zones;
-    private final Roll nodes;
+    private final LogMembership nodes;
     private final Map<ZoneRisk.Cause, List<String>> names = new EnumMap<>(ZoneRisk.Cause.class);
     private final Map<ZoneRisk.Cause, String> firstZones = new EnumMap<>(ZoneRisk.Cause.class);
     /** Thousands of logs share a few sets of voters, and a few numbers of replicas. */
     private final Map<Long, Optional<String>> fatalZones = new HashMap<>();
     private final Map<Integer, ZoneRisk.Cause> causes = new HashMap<>();
 
-    private ZoneCheck(final Zones zones, final Roll nodes)
+    private ZoneCheck(final Zones zones, final LogMembership nodes)
     {
         this.zones = zones;
         this.nodes = nodes;
     }
 
     /** Returns the zone of each node that has one. {@code nodes} is the membership of log 0. */
-    public static Map<Integer, String> zonesOf(final Zones zones, final Roll nodes)
+    public static Map<Integer, String> zonesOf(final Zones zones, final LogMembership nodes)
     {
         return IntStream.range(0, Long.SIZE)
             .filter(node -> MemberSet.contains(nodes.members(), node) && !zones.zoneOf(node).isEmpty())
@@ -42,7 +42,7 @@ public final class ZoneCheck
     }
 
     /** Returns at most one risk for each cause, with the names of all its logs, starting with the main log. */
-    public static List<ZoneRisk> risksOf(final List<CatalogEntry> entries, final Zones zones, final Roll nodes)
+    public static List<ZoneRisk> risksOf(final List<CatalogEntry> entries, final Zones zones, final LogMembership nodes)
     {
         final ZoneCheck check = new ZoneCheck(zones, nodes);
         check.add(MAIN_LOG, nodes.voters(), ZoneRisk.Cause.LAYOUT);

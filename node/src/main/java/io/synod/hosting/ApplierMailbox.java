@@ -32,11 +32,11 @@ public final class ApplierMailbox
     private final ApplierInbox inbox;
     private final ApplierOutbox outbox;
     private final Consumer<Throwable> reports;
-    private final HostedMailbox snapshots;
+    private final MachineSnapshotMailbox snapshots;
     private final ShownTables tables = new ShownTables();
     /** Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
-    private final HostedLimit limit = new HostedLimit(this::report);
+    private final GuardedLimit limit = new GuardedLimit(this::report);
     private final Sleeper applier;
 
     /**
@@ -69,7 +69,7 @@ public final class ApplierMailbox
     {
         this.isSmall = isSmall;
         this.applier = applier;
-        snapshots = new HostedMailbox(applier);
+        snapshots = new MachineSnapshotMailbox(applier);
         this.reports = reports;
         outbox = new ApplierOutbox(newRing(lengths.toReplica()), lengths.answer(), isSmall, replica, applier);
         inbox = new ApplierInbox(newRing(lengths.toApplier()), newRing(lengths.queries()), applier);
@@ -106,7 +106,7 @@ public final class ApplierMailbox
     }
 
     /** The mailbox for the state machine's snapshots. Both threads use it. */
-    public HostedMailbox snapshots()
+    public MachineSnapshotMailbox snapshots()
     {
         return snapshots;
     }
@@ -135,7 +135,7 @@ public final class ApplierMailbox
     }
 
     /** The state machine's limit, as the replica's thread uses it. */
-    public HostedLimit limit()
+    public GuardedLimit limit()
     {
         return limit;
     }

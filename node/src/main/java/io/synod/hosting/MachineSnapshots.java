@@ -12,7 +12,8 @@ import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 
 /** The applier thread's part of snapshots: takes one when the replica thread asks, and restores one at startup. */
-record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mailbox, Consumer<Throwable> reports)
+record MachineSnapshots(
+    Applier applier, SnapshotStore store, MachineSnapshotMailbox mailbox, Consumer<Throwable> reports)
 {
     /** Restores the newest readable snapshot that is ahead of the machine. Returns false if there is none. */
     boolean restoreNewest()
@@ -60,12 +61,12 @@ record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mail
         {
             return false;
         }
-        if (mailbox.takeRestore() != HostedMailbox.NONE)
+        if (mailbox.takeRestore() != MachineSnapshotMailbox.NONE)
         {
             restoreNewest();
         }
         final long wanted = mailbox.wantedSlot();
-        if (wanted != HostedMailbox.NONE)
+        if (wanted != MachineSnapshotMailbox.NONE)
         {
             applier.stopAfter(wanted);
         }
@@ -76,7 +77,7 @@ record MachineSnapshots(Applier applier, SnapshotStore store, HostedMailbox mail
     void end()
     {
         mailbox.onApplied(applier.appliedThrough());
-        if (mailbox.wantedSlot() != HostedMailbox.NONE && applier.isStopped())
+        if (mailbox.wantedSlot() != MachineSnapshotMailbox.NONE && applier.isStopped())
         {
             mailbox.onTaken(applier.takeSnapshot());
         }

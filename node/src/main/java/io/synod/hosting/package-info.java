@@ -6,7 +6,7 @@
  *
  * <pre>
  *   replica thread                                applier thread
- *   MachineHost ---&gt; PendingQueries               ApplierAgent ---&gt; MachineQueries, MachineSnapshots
+ *   MachineBridge ---&gt; PendingQueries               ApplierAgent ---&gt; MachineQueries, MachineSnapshots
  *            \---&gt; ApplierMailbox &lt;---/
  *                  ApplierInbox (to the state machine), ApplierOutbox (from it)
  * </pre>

@@ -68,7 +68,7 @@ public final class MemberNumbers
         addLinks(metrics.links(), out);
         if (metrics.namedLogs() != null)
         {
-            NamedLogNumbers.visitTotals(metrics.namedLogs(), process.logHost(), out);
+            NamedLogNumbers.visitTotals(metrics.namedLogs(), process.replicaManager(), out);
         }
         if (process.survey() != null)
         {

@@ -173,7 +173,7 @@ public final class MemberPages implements AutoCloseable
         else
         {
             final MetricsPage metrics = new MetricsPage();
-            NamedLogNumbers.visitEach(shown.logHost(), status, metrics);
+            NamedLogNumbers.visitEach(shown.replicaManager(), status, metrics);
             PageServer.send(exchange, PageServer.OK, MetricsPage.TYPE, metrics.toString());
         }
     }
@@ -247,7 +247,7 @@ public final class MemberPages implements AutoCloseable
                 return unreadiness + RISK;
             }
         }
-        if (shown.logHost() != null && !shown.logHost().hasCaughtUp())
+        if (shown.replicaManager() != null && !shown.replicaManager().hasCaughtUp())
         {
             return "the member's named logs have not caught up yet" + RISK;
         }

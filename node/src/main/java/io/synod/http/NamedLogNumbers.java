@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.synod.logs.HostedLog;
-import io.synod.logs.LogHost;
+import io.synod.logs.NamedReplica;
+import io.synod.logs.ReplicaManager;
 import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
@@ -30,7 +30,7 @@ final class NamedLogNumbers
     {
     }
 
-    static void visitTotals(final NamedLogsStatus status, final LogHost manager, final MetricVisitor out)
+    static void visitTotals(final NamedLogsStatus status, final ReplicaManager manager, final MetricVisitor out)
     {
         gauge("synod_named_logs", "Named logs in the cluster.", status.logs(), out);
         gauge("synod_named_logs_moving", "Named logs that are being created or moved.", status.moving(), out);
@@ -113,10 +113,10 @@ final class NamedLogNumbers
     }
 
     /** The labels contain names, so the caller must check access. */
-    static void visitEach(final LogHost manager, final NamedLogsStatus status, final MetricVisitor out)
+    static void visitEach(final ReplicaManager manager, final NamedLogsStatus status, final MetricVisitor out)
     {
         // A log that was created again may still have its former replica here. The newer id comes last.
-        final Map<String, HostedLog> byName = new TreeMap<>();
+        final Map<String, NamedReplica> byName = new TreeMap<>();
         manager.logs().forEach(log -> byName.put(log.plan().name(), log));
         for (final Metric metric : OF_EACH)
         {

@@ -55,7 +55,7 @@ final class LogEvents
         return totals;
     }
 
-    void lookAtLeaders(final List<HostedLog> running, final long nowNs)
+    void lookAtLeaders(final List<NamedReplica> running, final long nowNs)
     {
         elections.forEach((cause, total) -> total.update(running).forEach(log -> onElected(log.plan().name(), cause)));
         logLeaders(nowNs);

@@ -20,17 +20,17 @@ import io.synod.member.config.MemberConfig;
 import io.synod.retention.Survivor;
 
 /**
- * Sets the directories of a {@link LogHost} aside, and rebuilds them for a recovery. The caller must not open or delete
- * a log while one of its futures is incomplete.
+ * Sets the directories of a {@link ReplicaManager} aside, and rebuilds them for a recovery. The caller must not open or
+ * delete a log while one of its futures is incomplete.
  */
 public final class LogSalvage
 {
-    private final LogHost manager;
-    private final HostContext context;
+    private final ReplicaManager manager;
+    private final NodeContext context;
     private final LogDirectories directories;
     private final Set<Integer> leftovers = new ConcurrentSkipListSet<>();
 
-    LogSalvage(final LogHost manager, final HostContext context, final LogDirectories directories)
+    LogSalvage(final ReplicaManager manager, final NodeContext context, final LogDirectories directories)
     {
         this.manager = manager;
         this.context = context;

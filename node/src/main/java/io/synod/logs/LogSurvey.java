@@ -66,7 +66,7 @@ public final class LogSurvey implements Runnable
     {
     }
 
-    private final LogHost manager;
+    private final ReplicaManager manager;
     private final LongFunction<CatalogView> catalog;
     private final LogEvents events;
     private final ReplicaLags replicaLags = new ReplicaLags();
@@ -78,7 +78,7 @@ public final class LogSurvey implements Runnable
 
     /** {@code catalog} takes the time, and {@code logger} writes a line to the member's log. */
     public LogSurvey(
-        final LogHost manager, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
+        final ReplicaManager manager, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
     {
         this.manager = manager;
         this.catalog = catalog;
@@ -117,17 +117,17 @@ public final class LogSurvey implements Runnable
 
     private void survey(final CatalogView view, final long nowNs)
     {
-        final List<HostedLog> all = manager.logs();
-        final List<HostedLog> running = all.stream().filter(log -> log.takesPart() && log.fault() == null).toList();
-        final List<HostedLog> open = running.stream().filter(log -> log.plan().id() != LogPlan.CATALOG).toList();
+        final List<NamedReplica> all = manager.logs();
+        final List<NamedReplica> running = all.stream().filter(log -> log.takesPart() && log.fault() == null).toList();
+        final List<NamedReplica> open = running.stream().filter(log -> log.plan().id() != LogPlan.CATALOG).toList();
         final List<LogNote> troubles = troubles(view, all, running, nowNs);
         commands.update(open);
         events.lookAtLeaders(running, nowNs);
         events.lookAtTroubles(troubles, nowNs);
-        final List<HostedLog> led = open.stream().filter(HostedLog::isLeader).toList();
+        final List<NamedReplica> led = open.stream().filter(NamedReplica::isLeader).toList();
         final Stream<LogNote> lags = led.stream().flatMap(log -> log.lags().entrySet().stream()
             .map(lag -> new LogNote(
-                lag.getValue() == HostedLog.UNKNOWN_LAG ? LogNote.Kind.UNKNOWN_LAG : LogNote.Kind.LAG,
+                lag.getValue() == NamedReplica.UNKNOWN_LAG ? LogNote.Kind.UNKNOWN_LAG : LogNote.Kind.LAG,
                 log.plan().name(), lag.getKey(), Math.max(0, lag.getValue()))));
         final Stream<LogNote> stops = led.stream().flatMap(log -> log.stoppedPartitions().entrySet().stream()
             .map(stop -> new LogNote(LogNote.Kind.READER_STOPPED, log.plan().name(), stop.getKey(), stop.getValue())));
@@ -143,7 +143,7 @@ public final class LogSurvey implements Runnable
 
     /** Returns the most serious problem of each log that has any, the most serious first. */
     private List<LogNote> troubles(
-        final CatalogView view, final List<HostedLog> all, final List<HostedLog> running, final long nowNs)
+        final CatalogView view, final List<NamedReplica> all, final List<NamedReplica> running, final long nowNs)
     {
         final List<LogNote> notes = new ArrayList<>(view.notes);
         final String refusal = manager.heap().refusalOfReplica(false);
@@ -169,9 +169,9 @@ public final class LogSurvey implements Runnable
             .filter(note -> seen.add(note.log())).toList();
     }
 
-    private void lookAtLags(final List<HostedLog> running, final List<LogNote> notes, final long nowNs)
+    private void lookAtLags(final List<NamedReplica> running, final List<LogNote> notes, final long nowNs)
     {
-        for (final HostedLog log : running)
+        for (final NamedReplica log : running)
         {
             final long leadersSlot = log.metrics().get(Metric.LEADER_DECIDED_THROUGH);
             final long slot = log.metrics().get(Metric.DECIDED_THROUGH);
@@ -185,10 +185,10 @@ public final class LogSurvey implements Runnable
     }
 
     /** Adds up the parts of each topic, because many partitions that are each small may fill the disk. */
-    private static List<LogSize> sizes(final List<HostedLog> open)
+    private static List<LogSize> sizes(final List<NamedReplica> open)
     {
         final Map<LogSize, Long> sums = new HashMap<>();
-        for (final HostedLog log : open)
+        for (final NamedReplica log : open)
         {
             final String name = log.plan().name();
             final int slash = name.lastIndexOf('/');
@@ -202,12 +202,12 @@ public final class LogSurvey implements Runnable
             .sorted(Comparator.comparingLong(LogSize::bytes).reversed().thenComparing(LogSize::name)).toList();
     }
 
-    private static long sum(final List<HostedLog> logs, final Metric metric)
+    private static long sum(final List<NamedReplica> logs, final Metric metric)
     {
         return logs.stream().mapToLong(log -> log.metrics().get(metric)).sum();
     }
 
-    private LogNote troubleOf(final HostedLog log, final long nowNs, final Map<Integer, Long> leaderless)
+    private LogNote troubleOf(final NamedReplica log, final long nowNs, final Map<Integer, Long> leaderless)
     {
         final String name = log.plan().name();
         if (log.fault() != null)

@@ -56,7 +56,7 @@ public final class LogThreads
     volatile WriteAhead writeAhead;
     volatile DiskReserves reserves;
 
-    LogThreads(final HostContext context)
+    LogThreads(final NodeContext context)
     {
         memberId = context.node().memberId();
         final SharedSleeper applier = new SharedSleeper();
@@ -74,7 +74,7 @@ public final class LogThreads
         disk.allowCoreThreadTimeOut(true);
     }
 
-    private Thread newDiskThread(final Runnable task, final HostContext context)
+    private Thread newDiskThread(final Runnable task, final NodeContext context)
     {
         final Thread thread = new Daemon("synod-logs-disk-" + memberId).newThread(task);
         thread.setUncaughtExceptionHandler((ended, error) -> context.reports().accept(error));

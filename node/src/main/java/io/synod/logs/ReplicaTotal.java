@@ -12,7 +12,7 @@ import io.synod.member.metrics.Metric;
 final class ReplicaTotal
 {
     private final Metric metric;
-    private Map<HostedLog, Long> counted = Map.of();
+    private Map<NamedReplica, Long> counted = Map.of();
     private volatile long total;
 
     ReplicaTotal(final Metric metric)
@@ -21,12 +21,12 @@ final class ReplicaTotal
     }
 
     /** Returns the replicas whose counter has grown since the last call. For one thread. */
-    List<HostedLog> update(final List<HostedLog> open)
+    List<NamedReplica> update(final List<NamedReplica> open)
     {
-        final Map<HostedLog, Long> counts = new HashMap<>();
-        final List<HostedLog> grown = new ArrayList<>();
+        final Map<NamedReplica, Long> counts = new HashMap<>();
+        final List<NamedReplica> grown = new ArrayList<>();
         long sum = total;
-        for (final HostedLog log : open)
+        for (final NamedReplica log : open)
         {
             final long count = log.metrics().get(metric);
             final long growth = count - counted.getOrDefault(log, 0L);

@@ -53,7 +53,7 @@ public final class SleepingReplicas
         lingerNs = timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT / 2;
         scheduler = new Scheduler(thread, timing.heartbeatIntervalNs() / TICKS_PER_HEARTBEAT, sweepNs, VISITS);
         campaigns = new CampaignLimit(node.maxCampaigns());
-        pulses = new Pulses(node.memberId(), timing, node.seed(), new PulseHost());
+        pulses = new Pulses(node.memberId(), timing, node.seed(), new PulseOwner());
         channel = new PulseChannel(
             node.clusterId(), node.memberId(), node.peers(), (pulse, from) -> pulses.onPulse(from, pulse));
     }
@@ -107,7 +107,7 @@ public final class SleepingReplicas
         }
     }
 
-    private final class PulseHost implements Pulses.Owner
+    private final class PulseOwner implements Pulses.Owner
     {
         @Override
         public boolean sendPulse(final int to, final Pulse pulse)

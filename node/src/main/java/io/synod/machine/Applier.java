@@ -302,22 +302,22 @@ public final class Applier
 
     /**
      * Takes a snapshot at the last applied slot, and lets {@link #work} continue. Call it when {@link #isStopped} is
-     * true. An exception from the machine is deferred to {@link HostedState#writeTo}. Any thread may write and close
+     * true. An exception from the machine is deferred to {@link MachineState#writeTo}. Any thread may write and close
      * the result, which is null if the machine does not support snapshots.
      */
-    public HostedState takeSnapshot()
+    public MachineState takeSnapshot()
     {
         Verify.that(isStopped(), "a snapshot is taken where the applier has stopped: slots", nextSlot - 1, stopSlot);
         Verify.that(isStateWhole, "no snapshot could be restored, so none can be taken");
         stopSlot = Long.MAX_VALUE;
-        return HostedState.take(machine, new HostPart(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
+        return MachineState.take(machine, new ApplierState(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
             skippedDigest, timers.copy(),
             answers.copy()));
     }
 
     /**
      * Replaces the whole state with a snapshot's, and resumes after its slot. Cancels {@link #stopAfter}. The stream
-     * must hold exactly what {@link HostedState#writeTo} wrote; it is not closed.
+     * must hold exactly what {@link MachineState#writeTo} wrote; it is not closed.
      *
      * @throws IOException if {@code in} throws it, or does not start like a snapshot.
      * @throws StateMachineFault if the machine throws anything, or leaves data unread. After either exception another
@@ -326,7 +326,7 @@ public final class Applier
     public void restore(final InputStream in) throws IOException
     {
         final MachineInput buffered = new MachineInput(in);
-        final HostPart host = HostPart.read(new DataInputStream(buffered));
+        final ApplierState host = ApplierState.read(new DataInputStream(buffered));
         isStateWhole = false;
         restoreMachine(buffered, host);
         timers.replaceBy(host.timers());
@@ -350,7 +350,7 @@ public final class Applier
         return isStateWhole;
     }
 
-    private void restoreMachine(final MachineInput in, final HostPart host) throws IOException
+    private void restoreMachine(final MachineInput in, final ApplierState host) throws IOException
     {
         final boolean isLeftUnread;
         try
@@ -375,7 +375,7 @@ public final class Applier
         }
     }
 
-    private static StateMachineFault restoreFault(final String what, final HostPart host, final Throwable cause)
+    private static StateMachineFault restoreFault(final String what, final ApplierState host, final Throwable cause)
     {
         return new StateMachineFault(host.lastSequence(), "the state machine " + what + " the snapshot at slot " +
             host.appliedThrough() + " (command " + host.lastSequence() + "). Its method restore must read exactly " +

@@ -6,7 +6,7 @@
  * <pre>
  *   Applier ---&gt; ReplicatedStateMachine        DigestHistory &lt;--- DigestJudge &lt;--- peers' digests
  *       \---&gt; ReplicatedTimers, DigestHistory
- *       \---&gt; HostedState ---&gt; ReplicatedStateMachine.Snapshot
+ *       \---&gt; MachineState ---&gt; ReplicatedStateMachine.Snapshot
  * </pre>
  *
  * May import: io.synod's interfaces, feed, protocol, and {@code SystemErrors} of the journal.

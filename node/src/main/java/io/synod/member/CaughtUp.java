@@ -35,7 +35,7 @@ final class CaughtUp
 
     CaughtUp(
         final MemberConfig config,
-        final boolean isMachineHosted,
+        final boolean hasMachine,
         final Replica replica,
         final MembershipManager membership,
         final MemberMetrics metrics)
@@ -45,8 +45,8 @@ final class CaughtUp
         this.replica = replica;
         this.membership = membership;
         this.metrics = metrics;
-        sequence = isMachineHosted ? NOT_KNOWN : 0;
-        replica.hostReady(false);
+        sequence = hasMachine ? NOT_KNOWN : 0;
+        replica.applicationReady(false);
     }
 
     /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
@@ -97,7 +97,7 @@ final class CaughtUp
         if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && !membership.isNextVoter())
         {
             hasLog = true;
-            replica.hostReady(true);
+            replica.applicationReady(true);
             metrics.set(Metric.CAUGHT_UP, 1);
         }
     }

@@ -54,7 +54,7 @@ final class DiskReport
     private final Supplier<RetentionConfig> kept;
     /** Used by this thread only. */
     private final JournalReader reader;
-    private final boolean isMachineHosted;
+    private final boolean hasMachine;
     private final MemberMetrics metrics;
     private final DiskGrowth growth = new DiskGrowth();
     private final OpenDirectory journal;
@@ -70,7 +70,7 @@ final class DiskReport
         final Supplier<RetentionConfig> kept,
         final JournalReader reader,
         final LowWater lowWater,
-        final boolean isMachineHosted,
+        final boolean hasMachine,
         final MemberMetrics metrics)
     {
         this.config = config;
@@ -78,7 +78,7 @@ final class DiskReport
         this.kept = kept;
         this.reader = reader;
         this.lowWater = lowWater;
-        this.isMachineHosted = isMachineHosted;
+        this.hasMachine = hasMachine;
         this.metrics = metrics;
         journal = new OpenDirectory(config.directory().resolve(Member.JOURNAL));
         metrics.set(Metric.FREE_BYTES, LogStatus.UNKNOWN);
@@ -228,7 +228,7 @@ final class DiskReport
     {
         final RetentionConfig now = kept.get();
         final boolean isTruncating = now.isLimited() ||
-            isMachineHosted && metrics.get(Metric.SNAPSHOT_OUTCOME) != SnapshotOutcome.UNSUPPORTED.ordinal();
+            hasMachine && metrics.get(Metric.SNAPSHOT_OUTCOME) != SnapshotOutcome.UNSUPPORTED.ordinal();
         return isTruncating && metrics.get(Metric.MISSED_SNAPSHOTS) <= MISSED_SNAPSHOTS_ALLOWED ? now : null;
     }
 

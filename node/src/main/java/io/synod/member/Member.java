@@ -82,7 +82,7 @@ public final class Member implements AutoCloseable
     final AeronResponseLinks links;
     final MemberSnapshots snapshots;
     final DecidedWaiters waiters;
-    private boolean isMachineHosted;
+    private boolean hasMachine;
     private final OpenHandles subscriptions = new OpenHandles();
     private final int life;
     private volatile boolean isClosed;
@@ -143,7 +143,7 @@ public final class Member implements AutoCloseable
     /** The part of the member that the media driver's thread calls. The mailbox is null without a state machine. */
     public MemberDuty newDuty(final ApplierMailbox mailbox)
     {
-        isMachineHosted = mailbox != null;
+        hasMachine = mailbox != null;
         use(config.live());
         final long ownDigest = journal.incarnation().digest();
         final RestoreMark restored = RestoreMark.read(config.directory());
@@ -212,13 +212,13 @@ public final class Member implements AutoCloseable
      * Creates the agent, for a dedicated thread, that sends commands to subscribers. It calls {@code onWork} after any
      * work, because there may then be frames to transmit.
      */
-    public Agent newFeeder(final boolean isMachineHosted, final NanoClock clock, final Runnable onWork)
+    public Agent newFeeder(final boolean hasMachine, final NanoClock clock, final Runnable onWork)
     {
         final JournalReader reader = journal.newReader(FEEDER_PLACES);
         final JournalEntries entries = entries(reader);
         return new FeederAgent(entries, links, metrics,
-            snapshots.newCourier(isMachineHosted), newDiskReport(isMachineHosted, reader),
-            snapshots.newBackupSender(entries, isMachineHosted), clock, onWork);
+            snapshots.newCourier(hasMachine), newDiskReport(hasMachine, reader),
+            snapshots.newBackupSender(entries, hasMachine), clock, onWork);
     }
 
     private DiskReport newDiskReport(final boolean hostsMachine, final JournalReader feeders)
@@ -280,10 +280,10 @@ public final class Member implements AutoCloseable
      */
     public void releaseThrough(final long sequence)
     {
-        if (isMachineHosted || options.retention().isLimited())
+        if (hasMachine || options.retention().isLimited())
         {
             throw new SynodException(Reason.MISUSE, "member " + config.memberId() + " truncates its log " +
-                (isMachineHosted ? "up to the snapshots of its state machine: releaseThrough is only for logs " +
+                (hasMachine ? "up to the snapshots of its state machine: releaseThrough is only for logs " +
                 "without a state machine" :
                     "according to retention.bytes and retention.age: unset them to use releaseThrough"));
         }
@@ -323,7 +323,7 @@ public final class Member implements AutoCloseable
     /** Applies new options. Any thread may call this; it may block on the disk. */
     public void use(final LiveOptions newOptions)
     {
-        options = newOptions.withRetention(snapshots.fitted(newOptions.retention(), journal, isMachineHosted));
+        options = newOptions.withRetention(snapshots.fitted(newOptions.retention(), journal, hasMachine));
         changed.set(options);
     }
 

@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.backup.RestoreMark;
 import io.synod.hosting.ApplierMailbox;
-import io.synod.hosting.HostedLimit;
-import io.synod.hosting.MachineHost;
+import io.synod.hosting.GuardedLimit;
+import io.synod.hosting.MachineBridge;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
@@ -72,9 +72,9 @@ final class ReplicaState
     private final PeerAdapter peerAdapter;
     private final RequestAdapter requestAdapter;
     private final ClientService service;
-    private final MachineHost bridge;
+    private final MachineBridge bridge;
     private final ApplierMailbox mailbox;
-    private final HostedLimit limit;
+    private final GuardedLimit limit;
     private final Sleeper feeder;
     private final LogKeeper keeper;
     private final AtomicLong released;
@@ -105,7 +105,7 @@ final class ReplicaState
         waiters = member.waiters;
         isUpgraded = member.isUpgraded();
         this.mailbox = mailbox;
-        limit = mailbox == null ? HostedLimit.none() : mailbox.limit();
+        limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
         links = member.links;
         feeder = links.feeder;
         group = begun.newGroup();
@@ -137,7 +137,7 @@ final class ReplicaState
         logReport = new LogReport(replica, journal, keeper, snapshots.store, metrics);
         snapshotAdapter = new SnapshotAdapter(identity, keeper.inbox());
         bridge = mailbox == null ? null :
-            new MachineHost(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
+            new MachineBridge(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
     }
 
     private long ownerOf(final long sessionId)

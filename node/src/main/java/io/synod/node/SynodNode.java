@@ -37,8 +37,8 @@ import io.synod.handle.Closing;
 import io.synod.http.MemberNumbers;
 import io.synod.http.MemberPages;
 import io.synod.http.MetricVisitor;
-import io.synod.logs.HostedLog;
 import io.synod.logs.LocalReplica;
+import io.synod.logs.NamedReplica;
 import io.synod.logs.agent.NodeCatalog;
 import io.synod.member.metrics.Metric;
 import io.synod.options.Option;
@@ -180,7 +180,7 @@ public final class SynodNode extends FutureLog
             CloseHelper.quietClose(pages);
             throw ex;
         }
-        if (node.process.logHost() != null)
+        if (node.process.replicaManager() != null)
         {
             node.startNamedLogs(kinds);
         }
@@ -201,7 +201,7 @@ public final class SynodNode extends FutureLog
         try
         {
             final Site site = new Site(setup.get(NodeOptions.ZONE), config.priority());
-            final NodeCatalog started = new NodeCatalog(config.memberId(), site, process.logHost(), logs, kinds);
+            final NodeCatalog started = new NodeCatalog(config.memberId(), site, process.replicaManager(), logs, kinds);
             catalog = started;
             process.onFault(started::close);
             started.start();
@@ -362,14 +362,14 @@ public final class SynodNode extends FutureLog
     /** Returns whether this member runs with {@code namedLogs=true}. */
     public boolean hostsNamedLogs()
     {
-        return process.logHost() != null;
+        return process.replicaManager() != null;
     }
 
     /** Returns the state of this member's replica of a named log; empty if it has none that is running. */
     @Internal
     public Optional<LocalReplica> localReplica(final int logId)
     {
-        final HostedLog log = hostsNamedLogs() ? process.logHost().log(logId) : null;
+        final NamedReplica log = hostsNamedLogs() ? process.replicaManager().log(logId) : null;
         return log == null || log.fault() != null || log.isRemoved() ?
             Optional.empty() : Optional.of(LocalReplica.of(log.metrics()));
     }

@@ -38,9 +38,9 @@ import io.synod.hosting.ApplierMailbox;
 import io.synod.hosting.HeapBudget;
 import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
-import io.synod.logs.HostContext;
-import io.synod.logs.LogHost;
 import io.synod.logs.LogSurvey;
+import io.synod.logs.NodeContext;
+import io.synod.logs.ReplicaManager;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
 import io.synod.member.clients.MemberWiring;
@@ -63,7 +63,7 @@ import io.synod.transport.keys.KeyFile;
 
 /**
  * The parts of a node that exist once per process: the media driver, the threads, the fault register and the metrics
- * file. It runs the {@link Member} of log 0 on them, and the named logs of a {@link LogHost}.
+ * file. It runs the {@link Member} of log 0 on them, and the named logs of a {@link ReplicaManager}.
  */
 public final class NodeProcess implements AutoCloseable
 {
@@ -89,7 +89,7 @@ public final class NodeProcess implements AutoCloseable
     private final NodeStreams streams;
     private final Member member;
     /** Null without the option {@code namedLogs}. */
-    private final LogHost host;
+    private final ReplicaManager host;
     private final MemberDuty duty;
     /** The replica's thread. */
     private final Sleeper replica;
@@ -154,14 +154,15 @@ public final class NodeProcess implements AutoCloseable
         addRunners(machine, cycle, clock);
     }
 
-    private LogHost newHost()
+    private ReplicaManager newHost()
     {
         final HeapBudget heap = new HeapBudget(HeapCheck.heapBeside(config.member().replica().limits()));
         if (mailbox != null)
         {
             mailbox.limit().share(heap);
         }
-        return new LogHost(new HostContext(config.member(), streams, heap, config.divergences(), errorLog::record,
+        return new ReplicaManager(
+            new NodeContext(config.member(), streams, heap, config.divergences(), errorLog::record,
             faults::onError, member.isUpgraded()), member.metrics(), replica);
     }
 
@@ -329,7 +330,7 @@ public final class NodeProcess implements AutoCloseable
     }
 
     /** The named logs, which the caller must start; null without the option {@code namedLogs}. */
-    public LogHost logHost()
+    public ReplicaManager replicaManager()
     {
         return host;
     }

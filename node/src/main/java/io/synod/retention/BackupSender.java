@@ -43,7 +43,7 @@ public final class BackupSender implements AutoCloseable
     }
 
     private final Parts parts;
-    private final boolean isMachineHosted;
+    private final boolean hasMachine;
     private final long clusterId;
     private final LongSupplier wallClockMs;
     private final int maxPartLength;
@@ -64,19 +64,19 @@ public final class BackupSender implements AutoCloseable
     /**
      * Creates an idle sender.
      *
-     * @param isMachineHosted whether this member hosts a state machine, so that snapshots must include its state.
+     * @param hasMachine whether this member hosts a state machine, so that snapshots must include its state.
      * @param wallClockMs     milliseconds since 1970.
      * @param maxPartLength   the maximum number of bytes in one message.
      */
     public BackupSender(
         final Parts parts,
-        final boolean isMachineHosted,
+        final boolean hasMachine,
         final long clusterId,
         final LongSupplier wallClockMs,
         final int maxPartLength)
     {
         this.parts = parts;
-        this.isMachineHosted = isMachineHosted;
+        this.hasMachine = hasMachine;
         this.clusterId = clusterId;
         this.wallClockMs = wallClockMs;
         this.maxPartLength = maxPartLength;
@@ -202,7 +202,7 @@ public final class BackupSender implements AutoCloseable
         parts.mailbox.backupSlot = parts.log.firstSlotKept();
         final long firstSlot = parts.log.firstSlotKept();
         final SnapshotReader snapshot =
-            BackupSnapshot.open(parts.store, firstSlot, decidedThrough, isMachineHosted, parts.reports);
+            BackupSnapshot.open(parts.store, firstSlot, decidedThrough, hasMachine, parts.reports);
         if (snapshot == null && firstSlot > 1)
         {
             throw new IOException("a backup needs a snapshot for the truncated slots before " + firstSlot +

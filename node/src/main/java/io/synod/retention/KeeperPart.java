@@ -13,7 +13,7 @@ abstract class KeeperPart
     final Replica replica;
     final KeptLog log;
     /** Null if the member hosts no state machine. */
-    final HostedSnapshots machine;
+    final SnapshotSource machine;
     final SnapshotStore store;
     final SnapshotMailbox mailbox;
     final Executor writer;

@@ -46,7 +46,7 @@ public final class LogKeeper extends KeeperPart
     public record Parts(
         Replica replica,
         KeptLog log,
-        HostedSnapshots machine,
+        SnapshotSource machine,
         SnapshotStore store,
         SnapshotMailbox mailbox,
         SnapshotEncoder wire,

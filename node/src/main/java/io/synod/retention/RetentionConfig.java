@@ -61,16 +61,16 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
      * Adapts the snapshot interval to one member. Without a state machine, snapshots are small, so they are taken often
      * enough to retain little more than requested. On a small disk, they are taken before the disk fills up.
      *
-     * @param isMachineHosted whether the member hosts a state machine.
+     * @param hasMachine whether the member hosts a state machine.
      * @param segmentLength   the size of each journal file, which is the unit of truncation.
      * @param diskBytes       the size of the disk; {@link #ALL} if it is unknown.
      * @return a configuration with the same or a shorter interval.
      */
-    public RetentionConfig fittedTo(final boolean isMachineHosted, final int segmentLength, final long diskBytes)
+    public RetentionConfig fittedTo(final boolean hasMachine, final int segmentLength, final long diskBytes)
     {
         final long asked = bytes == ALL ? segmentLength : Math.max(bytes / 2, segmentLength / SHORTEST_PART);
         final long most = Math.max(segmentLength / SHORTEST_PART, diskBytes / DISK_PART);
-        final long interval = Math.min(most, isMachineHosted ? snapshotInterval : Math.min(snapshotInterval, asked));
+        final long interval = Math.min(most, hasMachine ? snapshotInterval : Math.min(snapshotInterval, asked));
         return new RetentionConfig(bytes, ageNs, interval, subscriptionBytes);
     }
 

@@ -8,7 +8,7 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
 import io.synod.journal.StorageFault;
-import io.synod.machine.HostedState;
+import io.synod.machine.MachineState;
 import io.synod.session.LogState;
 import io.synod.snapshot.SnapshotDiskFull;
 import io.synod.snapshot.SnapshotStore;
@@ -21,7 +21,7 @@ final class SnapshotJob implements SnapshotWork
     private final SnapshotStore store;
     private final long neededFrom;
     private final LogState log;
-    private final HostedState machine;
+    private final MachineState machine;
     private final int epoch;
     private final Consumer<Throwable> reports;
     private final Runnable onWritten;
@@ -42,7 +42,7 @@ final class SnapshotJob implements SnapshotWork
         final SnapshotStore store,
         final long neededFrom,
         final LogState log,
-        final HostedState machine,
+        final MachineState machine,
         final int epoch,
         final Consumer<Throwable> reports,
         final Runnable onWritten)
@@ -60,7 +60,7 @@ final class SnapshotJob implements SnapshotWork
     public void run()
     {
         SnapshotOutcome result = SnapshotOutcome.FAILED;
-        try (HostedState closedAtEnd = machine; SnapshotWriter writer = create())
+        try (MachineState closedAtEnd = machine; SnapshotWriter writer = create())
         {
             if (closedAtEnd == null || closedAtEnd.isFrozen())
             {

@@ -9,7 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
-import io.synod.machine.HostedState;
+import io.synod.machine.MachineState;
 import io.synod.session.LogState;
 import io.synod.session.LogStateCheck;
 import io.synod.snapshot.SnapshotHead;
@@ -25,7 +25,7 @@ public final class SnapshotSections
     /** The open sessions, as {@link io.synod.session.SessionsCopy} has them. */
     public static final int SESSIONS = 1;
 
-    /** What {@link HostedState#writeTo} has written. */
+    /** What {@link MachineState#writeTo} has written. */
     public static final int MACHINE = 2;
 
     /** Positions of named subscriptions, as {@link io.synod.session.SavedPositions} copies them. */
@@ -46,7 +46,7 @@ public final class SnapshotSections
         return new SnapshotHead(state.slot(), state.ballot(), state.nextSequence(), state.timeNs(), epoch);
     }
 
-    static void write(final SnapshotWriter writer, final LogState state, final HostedState machine) throws IOException
+    static void write(final SnapshotWriter writer, final LogState state, final MachineState machine) throws IOException
     {
         write(writer, SESSIONS, state.sessions());
         write(writer, POSITIONS, state.positions());

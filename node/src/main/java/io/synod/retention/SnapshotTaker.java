@@ -5,7 +5,7 @@ import java.util.List;
 
 import org.agrona.CloseHelper;
 
-import io.synod.machine.HostedState;
+import io.synod.machine.MachineState;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.protocol.Slot;
@@ -30,7 +30,7 @@ final class SnapshotTaker extends KeeperPart
     /** The slot of a verified snapshot that makes older ones unnecessary; {@link Slot#NONE} if two must be kept. */
     private long soundSlot = Slot.NONE;
     private LogState logState;
-    private HostedState machineState;
+    private MachineState machineState;
     private SnapshotJob job;
     private SnapshotOutcome outcome = SnapshotOutcome.NONE;
     private long begunPosition;

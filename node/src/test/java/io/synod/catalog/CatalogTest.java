@@ -44,7 +44,7 @@ final class CatalogTest
     private final CatalogMachine machine = new CatalogMachine(catalog, () -> {});
     private final SplittableRandom random = new SplittableRandom(1);
     private final CatalogClient client = new CatalogClient(new Link(), random::nextLong);
-    private Roll nodes = new Roll(1, 0b111, 0);
+    private LogMembership nodes = new LogMembership(1, 0b111, 0);
     private long running = -1;
     /** Null for a member. */
     private Caller caller;
@@ -90,7 +90,8 @@ final class CatalogTest
         for (final Update update : updates)
         {
             final Update.Place place = (Update.Place)update;
-            update(place, new Update.Report(place.id(), new Roll(catalog.entry(place.id()).actual().epoch() + 1,
+            update(
+                place, new Update.Report(place.id(), new LogMembership(catalog.entry(place.id()).actual().epoch() + 1,
                 place.placement().voters(), place.placement().learners())));
         }
         return updates.isEmpty() ? 0 : updates.size() + settle();
@@ -235,7 +236,8 @@ final class CatalogTest
         createMany(3);
         final List<byte[]> commands = List.of(new Request.Create("a", DEFAULTS, 1), new Request.Drop("a", 1),
             new Request.Updates(List.of(new Update.Place(2, 3, new Placement(7, 0, 1)),
-                new Update.Report(2, new Roll(4, 7, 8)), new Update.Apply(2, 1, true, false), new Update.Fail(3, "x"),
+                new Update.Report(2, new LogMembership(4, 7, 8)), new Update.Apply(2, 1, true, false),
+                new Update.Fail(3, "x"),
                 new Update.Drain(5, true, 6, 7)))).stream().map(CatalogCodec::encode).toList();
         assertEquals(List.of("01000161000a7265706c696361733d330000000000000001", "020001610000000000000001",
             "0300000005" + "010000000200000000000000030000000000000007000000000000000001" +
@@ -305,7 +307,7 @@ final class CatalogTest
     {
         createMany(600);
         assertEven(this::leaders, 0);
-        nodes = new Roll(2, 0b111111, 0b1000000);
+        nodes = new LogMembership(2, 0b111111, 0b1000000);
         assertTrue(settle() < 1500);
         assertEven(this::replicas, 1);
         assertEven(this::leaders, 2);
@@ -317,7 +319,7 @@ final class CatalogTest
         update(new Update.Drain(5, true, 0, 1));
         settle();
         assertEquals(0, replicas(5));
-        nodes = new Roll(3, 0b11111, 0);
+        nodes = new LogMembership(3, 0b11111, 0);
         settle();
         assertEven(this::replicas, 1);
         assertEven(this::leaders, 2);
@@ -326,7 +328,7 @@ final class CatalogTest
     @Test
     void theLogsThatANodeLeadsHaveTheirOtherReplicasOnAllNodes()
     {
-        nodes = new Roll(1, 0b111111, 0);
+        nodes = new LogMembership(1, 0b111111, 0);
         createMany(600);
         IntStream.range(1, 6).forEach(node -> assertTrue(catalog.entries().stream()
             .filter(entry -> entry.wanted().leader() == 0 && MemberSet.contains(entry.nodes(), node)).count() > 20));
@@ -337,7 +339,7 @@ final class CatalogTest
     {
         settle();
         final int epoch = catalog.entry(Catalog.ID).actual().epoch() + 1;
-        update(new Update.Report(Catalog.ID, new Roll(epoch, 0b011, 0b100)));
+        update(new Update.Report(Catalog.ID, new LogMembership(epoch, 0b011, 0b100)));
         final List<Update> updates = new ArrayList<>();
         final Removals removals = markForRemoval(2);
         update(new Update.Place(
@@ -345,7 +347,7 @@ final class CatalogTest
         removals.work(catalog, nodes, updates, 0);
         assertFalse(removals.mayRemove(2, nodes.epoch()));
 
-        update(new Update.Report(Catalog.ID, new Roll(epoch + 1, 0b011, 0b100)));
+        update(new Update.Report(Catalog.ID, new LogMembership(epoch + 1, 0b011, 0b100)));
         removals.work(catalog, nodes, updates, 0);
         assertTrue(removals.mayRemove(2, nodes.epoch()));
     }

@@ -84,7 +84,7 @@ final class PlannerTest
         for (int round = 0; round < 1000; round++)
         {
             final List<Update> updates = new ArrayList<>();
-            new Planner(catalog, new Roll(1, nodes, 0), running, running).plan(updates, 64);
+            new Planner(catalog, new LogMembership(1, nodes, 0), running, running).plan(updates, 64);
             if (updates.isEmpty())
             {
                 return;
@@ -94,7 +94,7 @@ final class PlannerTest
                 final Update.Place place = (Update.Place)update;
                 final int epoch = catalog.entry(place.id()).actual().epoch() + 1;
                 apply(new Request.Updates(List.of(place, new Update.Report(place.id(),
-                    new Roll(epoch, place.placement().voters(), place.placement().learners())))));
+                    new LogMembership(epoch, place.placement().voters(), place.placement().learners())))));
                 placed.add(place.placement());
             }
         }

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class RecoveryTest
 {
     private static final int ID = 2;
-    private static final Roll OLD = new Roll(1, 0b111, 0);
+    private static final LogMembership OLD = new LogMembership(1, 0b111, 0);
 
     private final Catalog catalog = new Catalog();
 
@@ -50,7 +50,7 @@ final class RecoveryTest
 
     private static Finding finding(final int node, final State state, final long ballot, final long last)
     {
-        return new Finding(node, state, state == State.RUNNING ? OLD : Roll.NONE,
+        return new Finding(node, state, state == State.RUNNING ? OLD : LogMembership.NONE,
             state == State.RUNNING ? MemberSet.of(node) : 0, new Salvage.Contents(ballot, last, last - 5), "");
     }
 
@@ -95,7 +95,7 @@ final class RecoveryTest
         final long second = examine(finding(0, State.RUNNING, 7, 20));
         assertEquals(Status.CONFLICT, apply(new Request.Recover("log", first, 0, 9)));
         assertEquals(Status.CONFLICT, apply(new Request.Recover("log", second, 1, 9)));
-        update(new Update.Report(ID, new Roll(2, 0b111, 0b1000)));
+        update(new Update.Report(ID, new LogMembership(2, 0b111, 0b1000)));
         assertEquals(Status.CONFLICT, apply(new Request.Recover("log", second, 0, 9)));
     }
 
@@ -109,8 +109,8 @@ final class RecoveryTest
         assertEquals(firstEpoch, catalog.recovery(ID).order().firstEpoch());
         assertEquals(Status.OK, apply(new Request.Recover("log", examine(finding(1, State.STOPPED, 7, 9)), 1, 10)));
 
-        update(new Update.Report(ID, new Roll(OLD.epoch() + 1, 0b110, 0)));
-        update(new Update.Report(ID, new Roll(firstEpoch, 0b001, 0)));
+        update(new Update.Report(ID, new LogMembership(OLD.epoch() + 1, 0b110, 0)));
+        update(new Update.Report(ID, new LogMembership(firstEpoch, 0b001, 0)));
         assertEquals(OLD, catalog.entry(ID).actual());
         assertFalse(catalog.entry(ID).isSettled());
 
@@ -121,7 +121,7 @@ final class RecoveryTest
         copy.readFrom(new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray())));
         assertEquals(catalog.recovery(ID), copy.recovery(ID));
 
-        update(new Update.Report(ID, new Roll(catalog.recovery(ID).order().firstEpoch(), 0b010, 0)));
+        update(new Update.Report(ID, new LogMembership(catalog.recovery(ID).order().firstEpoch(), 0b010, 0)));
         assertEquals(new Placement(0b010, 0, 1), catalog.entry(ID).wanted());
         assertTrue(catalog.entry(ID).isSettled());
     }
@@ -130,7 +130,7 @@ final class RecoveryTest
     void aReplicaThatCannotOpenIsKeptWhenTheLogContinuesWithoutIt()
     {
         apply(new Request.Recover("log", examine(finding(1, State.RUNNING, 7, 20)), 1, 9));
-        update(new Update.Report(ID, new Roll(catalog.recovery(ID).order().firstEpoch(), 0b010, 0)));
+        update(new Update.Report(ID, new LogMembership(catalog.recovery(ID).order().firstEpoch(), 0b010, 0)));
         final List<String> calls = new ArrayList<>();
         final Salvage salvage = (Salvage)Proxy.newProxyInstance(getClass().getClassLoader(),
             new Class<?>[] {Salvage.class}, (proxy, method, arguments) ->
@@ -138,7 +138,8 @@ final class RecoveryTest
                 calls.add(method.getName());
                 return null;
             });
-        final Replicas.Local failed = new Replicas.Local(false, false, 0b111, Roll.NONE, false, 0, "disk full", false);
+        final Replicas.Local failed =
+            new Replicas.Local(false, false, 0b111, LogMembership.NONE, false, 0, "disk full", false);
 
         assertTrue(new Recoverer(0, salvage).recover(catalog.entry(ID), catalog.recovery(ID), failed, List.of()));
 

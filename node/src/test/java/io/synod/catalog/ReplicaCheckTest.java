@@ -23,8 +23,8 @@ final class ReplicaCheckTest implements Replicas
 {
     private static final int LOG = 2;
     private static final long ALL = 0b111;
-    private static final Local WAITING = new Local(false, true, 0, Roll.NONE, false, 0, null, false);
-    private static final Local FAILED = new Local(false, false, 0, Roll.NONE, false, 0, "it failed", false);
+    private static final Local WAITING = new Local(false, true, 0, LogMembership.NONE, false, 0, null, false);
+    private static final Local FAILED = new Local(false, false, 0, LogMembership.NONE, false, 0, "it failed", false);
 
     private final Catalog catalog = new Catalog();
     private final Map<Integer, Local> locals = new HashMap<>();
@@ -34,13 +34,13 @@ final class ReplicaCheckTest implements Replicas
 
     ReplicaCheckTest()
     {
-        update(new Update.Report(Catalog.ID, new Roll(1, ALL, 0)));
+        update(new Update.Report(Catalog.ID, new LogMembership(1, ALL, 0)));
         locals.put(Catalog.ID, admitted(ALL, 0));
     }
 
     private static Local admitted(final long voters, final long learners)
     {
-        return new Local(false, false, 0, new Roll(1, voters, learners), false, ALL, null, false);
+        return new Local(false, false, 0, new LogMembership(1, voters, learners), false, ALL, null, false);
     }
 
     private void update(final Update update)
@@ -84,11 +84,11 @@ final class ReplicaCheckTest implements Replicas
         nowNs += 10 * ReplicaCheck.PATIENCE_NS;
         expect(false, MISSING);
         locals.put(LOG, admitted(0b011, 0b100));
-        update(new Update.Report(LOG, new Roll(2, 0b011, 0b100)));
+        update(new Update.Report(LOG, new LogMembership(2, 0b011, 0b100)));
         update(new Update.Apply(LOG, 2, false, false));
         expect(false, MISSING);
         locals.put(LOG, admitted(ALL, 0));
-        update(new Update.Report(LOG, new Roll(3, ALL, 0)));
+        update(new Update.Report(LOG, new LogMembership(3, ALL, 0)));
         expect(true);
     }
 
@@ -104,7 +104,7 @@ final class ReplicaCheckTest implements Replicas
     {
         locals.put(Catalog.ID, WAITING);
         assertFalse(isReadyWithoutCatalog());
-        locals.put(Catalog.ID, new Local(false, false, ALL, Roll.NONE, false, 0, null, false));
+        locals.put(Catalog.ID, new Local(false, false, ALL, LogMembership.NONE, false, 0, null, false));
         assertTrue(isReadyWithoutCatalog());
     }
 
@@ -175,7 +175,7 @@ final class ReplicaCheckTest implements Replicas
     @Override
     public Local nodes()
     {
-        return new Local(false, false, 0, new Roll(1, ALL, 0), false, heard | 0b1000, null, false);
+        return new Local(false, false, 0, new LogMembership(1, ALL, 0), false, heard | 0b1000, null, false);
     }
 
     @Override

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ReplicaKeeperTest implements Replicas
 {
     private static final long ALL = 0b111;
-    private static final Local JOINING = new Local(false, true, 0, Roll.NONE, false, 0, null, false);
+    private static final Local JOINING = new Local(false, true, 0, LogMembership.NONE, false, 0, null, false);
 
     private final Map<Integer, Local> locals = new TreeMap<>();
     private final ReplicaKeeper keeper = new ReplicaKeeper(0, this);
@@ -30,20 +30,20 @@ final class ReplicaKeeperTest implements Replicas
     private void keep(final int id, final int epoch, final long nowNs)
     {
         keeper.keep(new CatalogEntry(id, "log", LogOptions.defaults(), 0, 0, new Placement(ALL, 0, 1),
-            new Roll(epoch, ALL, 0), 0, 0), locals.get(id), updates, nowNs);
+            new LogMembership(epoch, ALL, 0), 0, 0), locals.get(id), updates, nowNs);
     }
 
     @Test
     void aFounderThatHasMissedTheFormationJoins()
     {
-        final Local waiting = new Local(false, false, ALL, Roll.NONE, false, 0, null, false);
+        final Local waiting = new Local(false, false, ALL, LogMembership.NONE, false, 0, null, false);
         locals.put(2, waiting);
         keep(2, 1, 0);
         assertEquals(waiting, locals.get(2));
         keep(2, 2, 0);
         assertEquals(JOINING, locals.get(2));
 
-        locals.put(3, new Local(false, false, ALL, Roll.NONE, false, 0, "another directory", false));
+        locals.put(3, new Local(false, false, ALL, LogMembership.NONE, false, 0, "another directory", false));
         keep(3, 1, 0);
         assertEquals(JOINING, locals.get(3));
     }

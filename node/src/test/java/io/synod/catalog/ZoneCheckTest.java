@@ -22,9 +22,9 @@ final class ZoneCheckTest
         }
         final long all = MemberSet.ofFirst(layout.length());
         final Catalog catalog = new Catalog();
-        catalog.apply(1, new Request.Updates(List.of(new Update.Report(Catalog.ID, new Roll(1, all, 0)),
+        catalog.apply(1, new Request.Updates(List.of(new Update.Report(Catalog.ID, new LogMembership(1, all, 0)),
             new Update.Restored(2, "log", LogOptions.defaults().withReplicas(replicas), new Placement(voters, 0, 0)))));
-        return ZoneCheck.risksOf(catalog.entries(), zones, new Roll(1, all, 0)).stream()
+        return ZoneCheck.risksOf(catalog.entries(), zones, new LogMembership(1, all, 0)).stream()
             .map(risk -> risk.cause() + " " + risk.zone() + " " + risk.examples()).toList();
     }
 

@@ -17,7 +17,7 @@ class HeapBudgetTest
 
     private final class State implements StateLimit
     {
-        private final HostedLimit hosted = HostedLimit.none();
+        private final GuardedLimit hosted = GuardedLimit.none();
         private long used;
         private long otherLogs;
 

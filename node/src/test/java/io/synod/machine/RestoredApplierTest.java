@@ -146,7 +146,7 @@ final class RestoredApplierTest
             return this;
         }
 
-        private HostedState takeAfter(final long slot)
+        private MachineState takeAfter(final long slot)
         {
             applier.stopAfter(slot);
             while (!applier.isStopped())
@@ -174,7 +174,7 @@ final class RestoredApplierTest
         return true;
     }
 
-    private static byte[] write(final HostedState state) throws IOException
+    private static byte[] write(final MachineState state) throws IOException
     {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         state.writeTo(out);
@@ -225,7 +225,7 @@ final class RestoredApplierTest
         {
             // given: a snapshot that is written while, here after, the commands behind it are applied
             final Member writer = new Member();
-            final HostedState state = writer.takeAfter(slot);
+            final MachineState state = writer.takeAfter(slot);
             final int toldBefore = writer.machine.told.size();
             assertEquals(slot, state.appliedThrough());
             writer.applyThrough(SLOTS);
@@ -258,7 +258,7 @@ final class RestoredApplierTest
         fillLog();
         Files.writeString(directory.resolve("skipped"), "2\n");
         final Member whole = new Member();
-        final HostedState state = whole.takeAfter(SLOTS / 2);
+        final MachineState state = whole.takeAfter(SLOTS / 2);
         whole.applyThrough(SLOTS);
 
         Files.delete(directory.resolve("skipped"));

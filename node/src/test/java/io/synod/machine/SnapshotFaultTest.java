@@ -125,7 +125,7 @@ final class SnapshotFaultTest
         return bytes;
     }
 
-    private HostedState takeAfter(final long slot)
+    private MachineState takeAfter(final long slot)
     {
         applier.stopAfter(slot);
         applier.work(slot, 100);
@@ -135,7 +135,7 @@ final class SnapshotFaultTest
     private byte[] writeAfter(final long slot) throws IOException
     {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (HostedState state = takeAfter(slot))
+        try (MachineState state = takeAfter(slot))
         {
             state.writeTo(out);
         }
@@ -191,7 +191,7 @@ final class SnapshotFaultTest
     {
         machine.failure = new IllegalStateException("not now");
 
-        final HostedState state = takeAfter(3);
+        final MachineState state = takeAfter(3);
         final IOException failure = assertThrows(
             IOException.class, () -> state.writeTo(OutputStream.nullOutputStream()));
 
@@ -220,7 +220,7 @@ final class SnapshotFaultTest
                 closed[0]++;
             }
         };
-        final HostedState state = takeAfter(3);
+        final MachineState state = takeAfter(3);
 
         final IOException failure = assertThrows(
             IOException.class, () -> state.writeTo(OutputStream.nullOutputStream()));
@@ -242,7 +242,7 @@ final class SnapshotFaultTest
     }
 
     /** There is room again after the first write, so what follows can be written. */
-    private static void assertTellsFullDisk(final HostedState state)
+    private static void assertTellsFullDisk(final MachineState state)
     {
         final IOException noSpace = new IOException("no space left on device");
         final OutputStream full = new OutputStream()

@@ -77,7 +77,7 @@ final class HostedLogs implements AutoCloseable
             final NodeSetup setup = setups.apply(NodeConfig.defaults(id, members, directory.resolve("member" + id))
                 .withSegmentLength(4 << 20).withDurability(Durability.WRITTEN)).with(NodeOptions.NAMED_LOGS, true);
             nodes[id] = NodeProcess.start(setup.config().processConfig(setup), null);
-            nodes[id].logHost().start(log -> log.plan().options().machine().isEmpty() ? null : new Counter());
+            nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : new Counter());
         }
     }
 
@@ -96,7 +96,7 @@ final class HostedLogs implements AutoCloseable
     {
         for (int node = MemberSet.first(replicas); node != MemberSet.NOBODY; node = MemberSet.next(replicas, node))
         {
-            nodes[node].logHost().open(new LogPlan(id, name, replicas, false, options)).join();
+            nodes[node].replicaManager().open(new LogPlan(id, name, replicas, false, options)).join();
         }
         final LogRoute route = new LogRoute(name, () -> {});
         route.update(id, replicas);
@@ -110,19 +110,19 @@ final class HostedLogs implements AutoCloseable
 
     void delete(final int node, final int id)
     {
-        nodes[node].logHost().delete(id).join();
+        nodes[node].replicaManager().delete(id).join();
     }
 
     /** Asks all replicas to end an epoch without a change, and returns the newest one that the first node knows. */
     int endEpoch(final int id, final int epoch)
     {
-        Arrays.stream(nodes).forEach(node -> node.logHost().log(id).change(epoch, null));
-        return nodes[0].logHost().log(id).metrics().control().membership().epoch();
+        Arrays.stream(nodes).forEach(node -> node.replicaManager().log(id).change(epoch, null));
+        return nodes[0].replicaManager().log(id).metrics().control().membership().epoch();
     }
 
     long metric(final int node, final int id, final Metric metric)
     {
-        return nodes[node].logHost().log(id).metrics().get(metric);
+        return nodes[node].replicaManager().log(id).metrics().get(metric);
     }
 
     @Override

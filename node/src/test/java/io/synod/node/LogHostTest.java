@@ -27,8 +27,8 @@ import io.synod.client.Members;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.SharedChannels;
-import io.synod.logs.HostedLog;
 import io.synod.logs.LogPlan;
+import io.synod.logs.NamedReplica;
 import io.synod.process.NodeProcess;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ClientIdentity;
@@ -69,7 +69,7 @@ final class LogHostTest
     {
         final NodeSetup setup = NodeSetup.of(config(id)).with(NodeOptions.NAMED_LOGS, true);
         nodes[id] = NodeProcess.start(setup.config().processConfig(setup), null);
-        nodes[id].logHost().start(log -> log.plan().options().machine().isEmpty() ? null : (command, reply) ->
+        nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : (command, reply) ->
         {
             if (command.buffer().getLong(command.offset()) == POISON)
             {
@@ -93,7 +93,7 @@ final class LogHostTest
     {
         for (int node = MemberSet.first(founders); node != MemberSet.NOBODY; node = MemberSet.next(founders, node))
         {
-            nodes[node].logHost().open(new LogPlan(id, "log-" + id, founders, false, options)).join();
+            nodes[node].replicaManager().open(new LogPlan(id, "log-" + id, founders, false, options)).join();
         }
     }
 
@@ -117,7 +117,7 @@ final class LogHostTest
 
     private List<Long> read(final int node, final int id, final int count)
     {
-        final HostedLog log = nodes[node].logHost().log(id);
+        final NamedReplica log = nodes[node].replicaManager().log(id);
         await("log " + id + " takes part", log::takesPart);
         final List<Long> read = new ArrayList<>();
         try (Subscription subscription = log.subscribe(
@@ -139,15 +139,15 @@ final class LogHostTest
         append(4, 40, 2);
         append(0, 50, 1);
 
-        nodes[0].logHost().delete(4).join();
+        nodes[0].replicaManager().delete(4).join();
         stopAll();
         startAll();
         append(2, 22, 1);
 
         assertEquals(List.of(20L, 21L, 22L), read(0, 2, 3));
         assertEquals(List.of(30L, 31L), read(2, 3, 2));
-        assertNull(nodes[0].logHost().log(3));
-        assertNull(nodes[0].logHost().log(4));
+        assertNull(nodes[0].replicaManager().log(3));
+        assertNull(nodes[0].replicaManager().log(4));
         assertFalse(Files.exists(directory.resolve("member0/logs/4")));
     }
 
@@ -158,7 +158,7 @@ final class LogHostTest
         create(3, 0b001, LogOptions.defaults().withMachine("any"));
         append(2, 1, 1);
         final NodeConfig config = config(0);
-        final HostedLog failing = nodes[0].logHost().log(3);
+        final NamedReplica failing = nodes[0].replicaManager().log(3);
         final CountDownLatch closed = new CountDownLatch(1);
         failing.onClose(closed::countDown);
 
@@ -195,8 +195,8 @@ final class LogHostTest
         startAll();
 
         assertEquals(List.of(1L), read(1, 2, 1));
-        assertNull(nodes[1].logHost().log(3));
-        await("the damage is found", () -> nodes[1].logHost().log(4).fault() != null);
+        assertNull(nodes[1].replicaManager().log(3));
+        await("the damage is found", () -> nodes[1].replicaManager().log(4).fault() != null);
         assertNull(nodes[1].fault());
         assertTrue(Files.exists(directory.resolve("member1/logs/3/journal")));
     }

@@ -11,9 +11,9 @@ final class RetentionConfigTest
     private static final long MIB = 1 << 20;
     private static final int SEGMENT = (int)(4 * MIB);
 
-    private static long interval(final long bytes, final long ageNs, final boolean isMachineHosted, final long disk)
+    private static long interval(final long bytes, final long ageNs, final boolean hasMachine, final long disk)
     {
-        return new RetentionConfig(bytes, ageNs, 256 * MIB).fittedTo(isMachineHosted, SEGMENT, disk).snapshotInterval();
+        return new RetentionConfig(bytes, ageNs, 256 * MIB).fittedTo(hasMachine, SEGMENT, disk).snapshotInterval();
     }
 
     @Test

@@ -35,7 +35,7 @@ public final class MessageLinks
     private final Map<Integer, LogCopy> byId = new TreeMap<>();
     private final Map<String, LogCopy> receivers = new TreeMap<>();
     private final Map<LogCopy, ReplayedLog> scanned = new HashMap<>();
-    private final Map<LogCopy, MessagingHost> hosts = new LinkedHashMap<>();
+    private final Map<LogCopy, MessagingWrapper> hosts = new LinkedHashMap<>();
     private final List<MessageLink> links = new ArrayList<>();
 
     /** Messages beyond this are reported as unreadable. */
@@ -69,7 +69,7 @@ public final class MessageLinks
     /** Returns the state machine at the end of a copy; empty if the log has no outbox, or cannot be replayed. */
     public Optional<MessagingMachine> machineOf(final LogCopy copy)
     {
-        return Optional.ofNullable(hosts.get(copy)).map(MessagingHost::machine);
+        return Optional.ofNullable(hosts.get(copy)).map(MessagingWrapper::machine);
     }
 
     /** Passes on each message that a copy has applied from a sender since its snapshot. */
@@ -144,7 +144,7 @@ public final class MessageLinks
     private ReplayedLog replay(final LogCopy sender, final MachineKind kind, final Map<String, MessageLink> own)
     {
         final ReplicatedStateMachine machine = kind == null ? null : kind.create(new OfflineContext(sender));
-        if (!(machine instanceof MessagingHost))
+        if (!(machine instanceof MessagingWrapper))
         {
             throw new IllegalStateException("the kind " + sender.options().machine().orElseThrow() + (kind == null ?
                 " is not a service provider on the class path" : " wraps the result of Messaging.host"));

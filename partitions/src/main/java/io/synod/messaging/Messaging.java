@@ -114,7 +114,7 @@ public final class Messaging
             throw new IllegalArgumentException("log " + context.logName() + " lacks the property outbox=true, " +
                 "which its state machine needs: drop it, and create it with Messaging.options");
         }
-        return new MessagingHost(context, factory);
+        return new MessagingWrapper(context, factory);
     }
 
     /**

@@ -60,7 +60,7 @@ final class ReplayedLog implements ReplicatedStateMachine
     }
 
     /** Null for a target of atomic appends, which has no outbox. */
-    final MessagingHost host;
+    final MessagingWrapper host;
     /** The last acknowledged number by target. Without the application's state machine, the outbox lacks it. */
     final Map<String, Long> acknowledged = new HashMap<>();
 
@@ -74,7 +74,7 @@ final class ReplayedLog implements ReplicatedStateMachine
         this.copy = copy;
         this.machine = machine;
         this.listener = listener;
-        host = machine instanceof MessagingHost found ? found : null;
+        host = machine instanceof MessagingWrapper found ? found : null;
         received = host != null ? host::received : ((TargetMachine)machine)::received;
     }
 
@@ -88,7 +88,7 @@ final class ReplayedLog implements ReplicatedStateMachine
     {
         return replay(copy, AtomicAppender.isTarget(copy.options()) ?
             new TargetMachine(copy.options().property(TargetMachine.APPENDER).orElse("")) :
-            new MessagingHost(new OfflineContext(copy), outbox -> new Ignoring()), listener);
+            new MessagingWrapper(new OfflineContext(copy), outbox -> new Ignoring()), listener);
     }
 
     static ReplayedLog replay(final LogCopy copy, final ReplicatedStateMachine machine, final Listener listener)

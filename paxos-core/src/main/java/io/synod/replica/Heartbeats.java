@@ -29,7 +29,7 @@ final class Heartbeats extends ReplicaPart
     private long decidedThrough;
     private boolean wasHelping;
     private boolean hadLost;
-    private boolean isHostReady = true;
+    private boolean isApplicationReady = true;
     private Role lastRole = Role.FOLLOWER;
     /** Null if every heartbeat is sent. */
     private StandingLinks standing;
@@ -50,9 +50,9 @@ final class Heartbeats extends ReplicaPart
         this.intervalNs = config.timing().heartbeatIntervalNs();
     }
 
-    void hostReady(final boolean isReady)
+    void applicationReady(final boolean isReady)
     {
-        isHostReady = isReady;
+        isApplicationReady = isReady;
     }
 
     void enableStanding(final StandingLinks newStanding)
@@ -235,7 +235,7 @@ final class Heartbeats extends ReplicaPart
 
     private int priority()
     {
-        final boolean isReady = isHostReady && !log.hasHole() && !memberRole.isDiskStalled();
+        final boolean isReady = isApplicationReady && !log.hasHole() && !memberRole.isDiskStalled();
         return isReady ? group.priority(memberId, config.priority()) : Heartbeat.NOT_READY;
     }
 

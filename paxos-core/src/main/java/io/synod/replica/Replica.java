@@ -122,9 +122,9 @@ public final class Replica extends ReplicaPart
      * Sets whether the host could serve clients if this member led; true at first. While it is false, leadership does
      * not return to this member because of its priority. Elections and transfers are not affected.
      */
-    public void hostReady(final boolean isReady)
+    public void applicationReady(final boolean isReady)
     {
-        heartbeats.hostReady(isReady);
+        heartbeats.applicationReady(isReady);
     }
 
     /**

@@ -71,11 +71,11 @@ final class PreferenceTest
     void waitsUntilTheHostIsReady()
     {
         start(0, 2, 2);
-        cluster.replica(0).hostReady(false);
+        cluster.replica(0).applicationReady(false);
         awayAndBack(0);
         assertLeaderStays();
 
-        cluster.replica(0).hostReady(true);
+        cluster.replica(0).applicationReady(true);
         cluster.run(4 * SECOND);
         assertEquals(0, cluster.leader());
     }

@@ -102,7 +102,8 @@ final class CatalogChecker
         }
         else
         {
-            Violation.check(entry == null || (firstEpoch(id) > 0 && replica.roll().epoch() < entry.actual().epoch()),
+            Violation.check(entry == null ||
+                (firstEpoch(id) > 0 && replica.membership().epoch() < entry.actual().epoch()),
                 "C9", "a replica is retired before the log has been continued", id, node);
         }
     }

@@ -134,7 +134,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     @Override
     public long peers()
     {
-        return directories.get(WholeNodes.MAIN_LOG).roll().members();
+        return directories.get(WholeNodes.MAIN_LOG).membership().members();
     }
 
     @Override

@@ -194,7 +194,7 @@ final class CatalogOperator
         {
             final CatalogReplica replica = node.directories.get(id);
             if (replica != null && group != null && group.isVoter(node.id) && group.digest(node.id) == replica.digest &&
-                replica.roll().epoch() == group.epoch() && !replica.hasFailed())
+                replica.membership().epoch() == group.epoch() && !replica.hasFailed())
             {
                 intact = MemberSet.with(intact, node.id);
             }
@@ -281,7 +281,7 @@ final class CatalogOperator
     private Optional<CatalogNode> leader()
     {
         return whole.log(WholeNodes.MAIN_LOG).leader().map(member -> whole.machines.get(member.memberId))
-            .filter(node -> node.nodes().roll().epoch() == whole.membership().epoch());
+            .filter(node -> node.nodes().membership().epoch() == whole.membership().epoch());
     }
 
     private void order(final CatalogNode leader, final MemberChange change, final int nodeId)

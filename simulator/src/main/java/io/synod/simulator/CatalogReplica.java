@@ -4,8 +4,8 @@ package io.synod.simulator;
 import org.agrona.DirectBuffer;
 
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
-import io.synod.catalog.Roll;
 import io.synod.catalog.Salvage;
 import io.synod.memory.Memberships;
 import io.synod.protocol.Heartbeat;
@@ -40,7 +40,7 @@ final class CatalogReplica
     /** Null until the replica has founded or joined the log. */
     private SimCluster log;
     /** The newest membership that the replica would still know after a crash. */
-    private Roll roll = Roll.NONE;
+    private LogMembership membership = LogMembership.NONE;
     /** Why the replica has stopped for good; null if it has not. */
     private String failure;
     private boolean isDamaged;
@@ -114,7 +114,7 @@ final class CatalogReplica
     {
         stop("damaged");
         isDamaged = true;
-        roll = Roll.NONE;
+        membership = LogMembership.NONE;
         remains = isReadable ? remains : null;
     }
 
@@ -171,9 +171,9 @@ final class CatalogReplica
         return member().clientSide.hostedSnapshots().appliedThrough();
     }
 
-    Roll roll()
+    LogMembership membership()
     {
-        return roll;
+        return membership;
     }
 
     private boolean isJoining()
@@ -196,7 +196,7 @@ final class CatalogReplica
         final boolean isRemoved = failure == null && log != null && member().isDeadForGood();
         final String fault =
             isRemoved ? "removed" : isRefused ? "the log was formed with another directory" : failure;
-        return new Replicas.Local(false, isJoining(), founders, roll, leads(), heard, fault, isRemoved);
+        return new Replicas.Local(false, isJoining(), founders, membership, leads(), heard, fault, isRemoved);
     }
 
     /** Looks for the other founders, or for a member that has admitted this directory. */
@@ -241,7 +241,7 @@ final class CatalogReplica
     private void begin(final SimCluster formed, final Group group, final DirectBuffer backup)
     {
         log = formed;
-        roll = rollOf(group);
+        membership = membershipOf(group);
         log.replace(new SimBirth(nodeId, incarnation, group.description(), group.fromSlot(), backup));
         final SimMember member = member();
         if (whole.isHealed)
@@ -259,16 +259,16 @@ final class CatalogReplica
         final ReplicaView view = member().replica().view();
         final Group group = view.group();
         whole.checker.onMembership(id, log, group);
-        if (group.epoch() > roll.epoch() && !view.isRemoved() && view.markedThrough() >= group.fromSlot() &&
+        if (group.epoch() > membership.epoch() && !view.isRemoved() && view.markedThrough() >= group.fromSlot() &&
             view.durablePosition() >= view.markPosition())
         {
-            roll = rollOf(group);
+            membership = membershipOf(group);
         }
     }
 
-    private static Roll rollOf(final Group group)
+    private static LogMembership membershipOf(final Group group)
     {
-        return new Roll(group.epoch(), group.voters(), group.membership().learners());
+        return new LogMembership(group.epoch(), group.voters(), group.membership().learners());
     }
 
     /** Applies a membership order if this replica leads in that epoch. A null order proposes the same members. */

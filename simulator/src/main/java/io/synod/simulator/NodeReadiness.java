@@ -41,7 +41,7 @@ final class NodeReadiness
     String look(final Catalog catalog, final long nowNs)
     {
         final boolean hasMainLog =
-            MemberSet.contains(node.nodes().roll().voters(), node.id) && hasCaughtUp(WholeNodes.MAIN_LOG);
+            MemberSet.contains(node.nodes().membership().voters(), node.id) && hasCaughtUp(WholeNodes.MAIN_LOG);
         final boolean isCurrent =
             hasMainLog && hasCaughtUp(Catalog.ID) && catalog.entry(Catalog.ID).actual().epoch() > 0;
         final String lack = check.look(catalog, isCurrent, hasLeader(Catalog.ID), nowNs).unreadiness();

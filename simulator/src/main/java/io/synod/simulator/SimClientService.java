@@ -16,7 +16,7 @@ import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
-import io.synod.retention.HostedSnapshots;
+import io.synod.retention.SnapshotSource;
 import io.synod.server.ClientService;
 import io.synod.server.Feeds;
 import io.synod.server.MemberServices;
@@ -250,7 +250,7 @@ final class SimClientService implements ResponseLinks, Feeds
     }
 
     /** Null without a state machine. */
-    HostedSnapshots hostedSnapshots()
+    SnapshotSource hostedSnapshots()
     {
         return host == null ? null : host.snapshots();
     }

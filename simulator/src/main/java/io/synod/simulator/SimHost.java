@@ -8,11 +8,11 @@ import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
 import io.synod.hosting.ApplierAgent;
 import io.synod.hosting.ApplierMailbox;
-import io.synod.hosting.MachineHost;
+import io.synod.hosting.MachineBridge;
 import io.synod.machine.SkipList;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
-import io.synod.retention.HostedSnapshots;
+import io.synod.retention.SnapshotSource;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.simulator.check.Violation;
@@ -39,7 +39,7 @@ final class SimHost implements MemberServices
     private final SimRandom random;
     private final ApplierMailbox mailbox;
     private final ApplierAgent applier;
-    private MachineHost host;
+    private MachineBridge host;
     private Role role = Role.FOLLOWER;
     /** The last slot that the applier may read. */
     private long publishedThrough;
@@ -80,7 +80,7 @@ final class SimHost implements MemberServices
         return new Violation("I20", "states differ: member " + memberId + ", command " + sequence + "; " + effect);
     }
 
-    HostedSnapshots snapshots()
+    SnapshotSource snapshots()
     {
         return mailbox.snapshots();
     }
@@ -88,7 +88,7 @@ final class SimHost implements MemberServices
     /** Starts serving clients and exchanging state digests with peers. */
     void serve(final ClientService service, final SimPeers peers, final SimClock clock)
     {
-        host = new MachineHost(
+        host = new MachineBridge(
             mailbox, replica, service, peers.identity(), peers.wire(), peers.group(), clock::localNs);
     }
 

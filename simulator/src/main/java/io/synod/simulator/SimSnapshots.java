@@ -14,13 +14,13 @@ import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.BackupSender;
-import io.synod.retention.HostedSnapshots;
 import io.synod.retention.KeptLog;
 import io.synod.retention.LogKeeper;
 import io.synod.retention.RetentionConfig;
 import io.synod.retention.SnapshotCourier;
 import io.synod.retention.SnapshotMailbox;
 import io.synod.retention.SnapshotSections;
+import io.synod.retention.SnapshotSource;
 import io.synod.session.LogState;
 import io.synod.session.SavedPositions;
 import io.synod.simulator.check.Violation;
@@ -106,7 +106,7 @@ final class SimSnapshots extends SimPart
     }
 
     void start(
-        final Replica newReplica, final SimJournal newJournal, final HostedSnapshots machine,
+        final Replica newReplica, final SimJournal newJournal, final SnapshotSource machine,
         final PeerIdentity identity, final FrameSink wire)
     {
         replica = newReplica;
@@ -150,12 +150,12 @@ final class SimSnapshots extends SimPart
     }
 
     /** A backup of the member as it is now; null if it cannot give one. */
-    DirectBuffer backUp(final EntryReader log, final boolean isMachineHosted)
+    DirectBuffer backUp(final EntryReader log, final boolean hasMachine)
     {
         final ExpandableArrayBuffer backup = new ExpandableArrayBuffer();
         final long[] length = {0};
         try (BackupSender sender = new BackupSender(
-            new BackupSender.Parts(store, mailbox, log, problem -> {}), isMachineHosted, 0, () -> 0, BACKUP_PART))
+            new BackupSender.Parts(store, mailbox, log, problem -> {}), hasMachine, 0, () -> 0, BACKUP_PART))
         {
             sender.start(1, (backupId, position, refusal, buffer, offset, partLength) ->
             {

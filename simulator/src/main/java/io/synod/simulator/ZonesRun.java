@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import io.synod.annotation.Internal;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
-import io.synod.catalog.Roll;
+import io.synod.catalog.LogMembership;
 import io.synod.catalog.Site;
 import io.synod.catalog.ZoneCheck;
 import io.synod.protocol.MemberSet;
@@ -138,7 +138,7 @@ public final class ZonesRun
     /** Checks rule Z5: the warnings name exactly the logs that would not survive the loss of a zone. */
     private void checkWarnings()
     {
-        final Roll nodes = new Roll(1, whole.membership().voters(), MemberSet.EMPTY);
+        final LogMembership nodes = new LogMembership(1, whole.membership().voters(), MemberSet.EMPTY);
         final List<String> named = ZoneCheck.risksOf(logs(), whole.checker.zones, nodes).stream()
             .flatMap(risk -> risk.examples().stream()).toList();
         logs().forEach(entry -> Violation.check(

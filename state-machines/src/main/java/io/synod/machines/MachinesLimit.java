@@ -18,7 +18,7 @@ final class MachinesLimit implements StateLimit
 
     /** The limit for commands without a name prefix; null if none. */
     private final StateLimit main;
-    private final HostedMachine[] machines;
+    private final MachineEntry[] machines;
     private final StateLimit[] all;
     /** Whether each machine may use the heap that the others leave. Otherwise each gets an equal part. */
     private boolean isCommon;
@@ -26,11 +26,11 @@ final class MachinesLimit implements StateLimit
     /** If this group is itself nested among other machines, the heap that those machines use. */
     private volatile long outsideBytes = NO_OUTSIDE;
 
-    MachinesLimit(final StateLimit main, final HostedMachine... machines)
+    MachinesLimit(final StateLimit main, final MachineEntry... machines)
     {
         this.main = main;
         this.machines = machines;
-        all = Stream.concat(Stream.of(machines).map(HostedMachine::limit), Stream.ofNullable(main))
+        all = Stream.concat(Stream.of(machines).map(MachineEntry::limit), Stream.ofNullable(main))
             .filter(Objects::nonNull).toArray(StateLimit[]::new);
     }
 
@@ -107,10 +107,10 @@ final class MachinesLimit implements StateLimit
     }
 
     /** Returns the named machine that a request addresses, or null. */
-    private HostedMachine find(final DirectBuffer buffer, final int offset, final int length)
+    private MachineEntry find(final DirectBuffer buffer, final int offset, final int length)
     {
         final long key = length < MachineName.PREFIX_LENGTH ? 0 : MachineName.keyAt(buffer, offset);
-        for (final HostedMachine machine : machines)
+        for (final MachineEntry machine : machines)
         {
             if (machine.name.key == key)
             {
@@ -123,7 +123,7 @@ final class MachinesLimit implements StateLimit
     @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
-        final HostedMachine machine = find(buffer, offset, length);
+        final MachineEntry machine = find(buffer, offset, length);
         final StateLimit limit = machine == null ? main : machine.limit();
         if (limit == null)
         {
@@ -146,7 +146,7 @@ final class MachinesLimit implements StateLimit
         final int length,
         final Consumer<String> refusals)
     {
-        final HostedMachine machine = find(request, offset, length);
+        final MachineEntry machine = find(request, offset, length);
         final StateLimit limit = machine == null ? main : machine.limit();
         if (limit == null)
         {
@@ -169,7 +169,7 @@ final class MachinesLimit implements StateLimit
         final int length,
         final Consumer<String> refusals)
     {
-        final HostedMachine machine = find(request, offset, length);
+        final MachineEntry machine = find(request, offset, length);
         final StateLimit limit = machine == null ? main : machine.limit();
         if (limit == null)
         {
@@ -198,7 +198,7 @@ final class MachinesLimit implements StateLimit
         byte[] command = main == null ? null : upToDate(main).ownCommand();
         for (int i = 0; command == null && i < machines.length; i++)
         {
-            final HostedMachine machine = machines[i];
+            final MachineEntry machine = machines[i];
             final byte[] own =
                 machine.isUsed() && machine.limit() != null ? upToDate(machine.limit()).ownCommand() : null;
             command = own == null ? null : machine.name.address(own);

@@ -35,12 +35,12 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
     }
 
     /** Returns null if any machine does not support snapshots. All machines then depend on the log. */
-    static MachinesSnapshot take(final HostedMachine[] machines, final long restoredNs)
+    static MachinesSnapshot take(final MachineEntry[] machines, final long restoredNs)
     {
         final MachinesSnapshot taken = new MachinesSnapshot(restoredNs);
         try
         {
-            for (final HostedMachine machine : machines)
+            for (final MachineEntry machine : machines)
             {
                 final MachinePart part = machine.snapshot();
                 if (part == null)

@@ -45,11 +45,11 @@ import io.synod.machines.refusal.NoMachine;
  */
 public final class StateMachines implements ReplicatedStateMachine
 {
-    private final Long2ObjectHashMap<HostedMachine> byKey = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<MachineEntry> byKey = new Long2ObjectHashMap<>();
     private final Addressed addressed = new Addressed();
     private MachinesLimit limit;
     /** Sorted by name, regardless of the order in which they were added. */
-    private HostedMachine[] machines = {};
+    private MachineEntry[] machines = {};
     private boolean isStarted;
     /** Replicated time of the last restore from a backup; 0 if there was none. */
     private long restoredNs;
@@ -69,8 +69,8 @@ public final class StateMachines implements ReplicatedStateMachine
                 "the state machine '" + name + "' is too late: add it before the node " +
                 "is launched");
         }
-        final HostedMachine added = new HostedMachine(MachineName.of(name), machine);
-        for (final HostedMachine other : machines)
+        final MachineEntry added = new MachineEntry(MachineName.of(name), machine);
+        for (final MachineEntry other : machines)
         {
             if (other.number() == added.number())
             {
@@ -89,7 +89,7 @@ public final class StateMachines implements ReplicatedStateMachine
     public void onStart(final Timers timers)
     {
         isStarted = true;
-        for (final HostedMachine machine : machines)
+        for (final MachineEntry machine : machines)
         {
             machine.start(timers);
         }
@@ -98,11 +98,11 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
-        for (final HostedMachine machine : machines)
+        for (final MachineEntry machine : machines)
         {
             machine.onAnyCommand();
         }
-        final HostedMachine machine = find(command.buffer(), command.offset(), command.length());
+        final MachineEntry machine = find(command.buffer(), command.offset(), command.length());
         if (machine == null)
         {
             refuse(command.buffer(), command.offset(), command.length(), reply);
@@ -116,7 +116,7 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public boolean isShort(final Command command)
     {
-        final HostedMachine machine = find(command.buffer(), command.offset(), command.length());
+        final MachineEntry machine = find(command.buffer(), command.offset(), command.length());
         return machine == null || machine.isShort(addressed.wrap(command));
     }
 
@@ -142,7 +142,7 @@ public final class StateMachines implements ReplicatedStateMachine
         return find(buffer, offset, length) != null;
     }
 
-    private HostedMachine find(final DirectBuffer buffer, final int offset, final int length)
+    private MachineEntry find(final DirectBuffer buffer, final int offset, final int length)
     {
         return length < MachineName.PREFIX_LENGTH ? null : byKey.get(MachineName.keyAt(buffer, offset));
     }
@@ -159,7 +159,7 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public void onTimer(final long timerId, final long timeNs)
     {
-        for (final HostedMachine machine : machines)
+        for (final MachineEntry machine : machines)
         {
             if (machine.onTimer(timerId, timeNs))
             {
@@ -173,7 +173,7 @@ public final class StateMachines implements ReplicatedStateMachine
     public void onRestored(final long timeNs)
     {
         restoredNs = timeNs;
-        for (final HostedMachine machine : machines)
+        for (final MachineEntry machine : machines)
         {
             machine.onRestored(timeNs);
         }
@@ -182,7 +182,7 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
-        final HostedMachine machine = find(query.buffer(), query.offset(), query.length());
+        final MachineEntry machine = find(query.buffer(), query.offset(), query.length());
         if (machine == null)
         {
             refuse(query.buffer(), query.offset(), query.length(), reply);
@@ -201,7 +201,7 @@ public final class StateMachines implements ReplicatedStateMachine
     public long digest()
     {
         long digest = 0;
-        for (final HostedMachine machine : machines)
+        for (final MachineEntry machine : machines)
         {
             digest += machine.digest();
         }
@@ -224,11 +224,11 @@ public final class StateMachines implements ReplicatedStateMachine
     public void restore(final InputStream in) throws IOException
     {
         final DataInputStream data = new DataInputStream(in);
-        final Set<HostedMachine> missing = new HashSet<>(Arrays.asList(machines));
+        final Set<MachineEntry> missing = new HashSet<>(Arrays.asList(machines));
         restoredNs = MachinesSnapshot.readHead(data);
         for (int left = data.readInt(); left > 0; left--)
         {
-            final HostedMachine machine = byKey.get(data.readLong());
+            final MachineEntry machine = byKey.get(data.readLong());
             if (machine == null)
             {
                 MachinePart.skip(data);
@@ -239,7 +239,7 @@ public final class StateMachines implements ReplicatedStateMachine
                 missing.remove(machine);
             }
         }
-        for (final HostedMachine machine : missing)
+        for (final MachineEntry machine : missing)
         {
             machine.restoreNothing(restoredNs);
         }

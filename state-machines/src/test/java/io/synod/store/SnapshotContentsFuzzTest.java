@@ -21,8 +21,8 @@ import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
-import io.synod.machine.HostedState;
 import io.synod.machine.KeptReplies;
+import io.synod.machine.MachineState;
 import io.synod.machine.ReplySink;
 import io.synod.machine.SkipList;
 import io.synod.protocol.MembershipDescriptor;
@@ -146,7 +146,7 @@ class SnapshotContentsFuzzTest extends FuzzTarget
             return false;
         }
         applier.stopAfter(applier.appliedThrough());
-        try (HostedState state = applier.takeSnapshot())
+        try (MachineState state = applier.takeSnapshot())
         {
             state.writeTo(OutputStream.nullOutputStream());
         }

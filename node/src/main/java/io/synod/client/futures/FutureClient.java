@@ -22,9 +22,9 @@ final class FutureClient implements Agent, AutoCloseable
     final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
     /** Empty unless this is the client of log 0. */
-    private final Guests guests = new Guests(this::wake);
+    private final ChildClients children = new ChildClients(this::wake);
     private final Pollers.Polled polled;
-    /** Null before the start, and while this is an idle guest. */
+    /** Null before the start, and while this is an idle child. */
     private volatile RemoteClient client;
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
     private volatile boolean isResting;
@@ -51,9 +51,9 @@ final class FutureClient implements Agent, AutoCloseable
         polled.wake();
     }
 
-    Guests guests()
+    ChildClients children()
     {
-        return guests;
+        return children;
     }
 
     boolean isResting()
@@ -79,7 +79,7 @@ final class FutureClient implements Agent, AutoCloseable
         commands.close(fault);
         queries.close(fault);
         adminCalls.close(fault);
-        guests.end(fault);
+        children.end(fault);
     }
 
     /** Whether a fault has stopped this client, so that another can be started. */
@@ -119,12 +119,12 @@ final class FutureClient implements Agent, AutoCloseable
     public int doWork()
     {
         // Before the poll, which transmits them.
-        final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + guests.work();
+        final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + children.work();
         client.onCommandsWaiting(!commands.isResting());
         final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);
         commands.wakeCallbacks();
         queries.wakeCallbacks();
-        final boolean isAtRest = workCount == 0 && !hasRequests() && guests.isResting();
+        final boolean isAtRest = workCount == 0 && !hasRequests() && children.isResting();
         if (isAtRest != isResting)
         {
             isResting = isAtRest;
@@ -138,10 +138,10 @@ final class FutureClient implements Agent, AutoCloseable
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
     }
 
-    /** Whether neither this client nor a guest has work pending, and keep-alives can tolerate such a sleep. */
+    /** Whether neither this client nor a child has work pending, and keep-alives can tolerate such a sleep. */
     boolean maySleep(final long sleepNs)
     {
-        return !hasRequests() && guests.isResting() && sleepNs <= client.times().keepAliveIntervalNs() / 4;
+        return !hasRequests() && children.isResting() && sleepNs <= client.times().keepAliveIntervalNs() / 4;
     }
 
     boolean isStarted()
@@ -171,9 +171,9 @@ final class FutureClient implements Agent, AutoCloseable
     public void onClose()
     {
         failRequests();
-        guests.prepareClose();
+        children.prepareClose();
         // Last, because closing waits briefly for the leaders.
-        CloseHelper.closeAll(guests::close, client);
+        CloseHelper.closeAll(children::close, client);
     }
 
     @Override

@@ -19,7 +19,10 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.failure.Reason;
 import io.synod.protocol.ProducerDescriptor;
 
-/** A producer, polled as one of the {@link Guests} of log 0. While it is idle, it has no connection and no session. */
+/**
+ * A producer, polled as one of the {@link ChildClients} of log 0. While it is idle, it has no connection and no
+ * session.
+ */
 final class FutureProducer implements LogProducer
 {
     private static final Pattern NAME = Pattern.compile("[!-~]{1," + MAX_NAME_LENGTH + "}");
@@ -34,8 +37,8 @@ final class FutureProducer implements LogProducer
     FutureProducer(
         final String name,
         final ProducerOptions options,
-        final LogFutures host,
-        final Supplier<RemoteClient> guestClients,
+        final LogFutures parent,
+        final Supplier<RemoteClient> childClients,
         final long lingerNs)
     {
         if (!NAME.matcher(Objects.requireNonNull(name, "name must not be null")).matches())
@@ -44,7 +47,7 @@ final class FutureProducer implements LogProducer
                 " printable ASCII characters without spaces, but is '" + name + "'");
         }
         core = new ProducerCore(name, Objects.requireNonNull(options, "options must not be null"), RANDOM.nextLong());
-        futures = host.newGuest(() -> guestClients.get().asProducer(core), lingerNs);
+        futures = parent.newChild(() -> childClients.get().asProducer(core), lingerNs);
     }
 
     /** Returns a future whose callbacks run like those of a command, and not on the I/O thread. */

@@ -85,12 +85,13 @@ public final class LogFutures implements AutoCloseable
     /**
      * Returns the futures of a named log, which share this instance's threads and are closed with it.
      *
-     * @param guestClients opens a connection that leaves the transport's work to others.
+     * @param childClients opens a connection that leaves the transport's work to others.
      * @param lingerNs     how long the connection stays open without a request.
      */
-    public LogFutures newGuest(final Supplier<RemoteClient> guestClients, final long lingerNs)
+    public LogFutures newChild(final Supplier<RemoteClient> childClients, final long lingerNs)
     {
-        return new LogFutures(guestClients, refuseIfClosed, callbacks, guest -> client().guests().add(guest, lingerNs));
+        return new LogFutures(childClients, refuseIfClosed, callbacks,
+            child -> client().children().add(child, lingerNs));
     }
 
     /** Opens the connection now, if it is not open, without a session. */
@@ -192,14 +193,14 @@ public final class LogFutures implements AutoCloseable
         }
     }
 
-    /** As {@link OrderedLog#openProducer}. The producer is a guest of these futures, as in {@link #newGuest}. */
+    /** As {@link OrderedLog#openProducer}. The producer is a child of these futures, as in {@link #newChild}. */
     public CompletableFuture<LogProducer> openProducer(
         final String name,
         final ProducerOptions options,
-        final Supplier<RemoteClient> guestClients,
+        final Supplier<RemoteClient> childClients,
         final long lingerNs)
     {
-        return new FutureProducer(name, options, this, guestClients, lingerNs).open(callbacks);
+        return new FutureProducer(name, options, this, childClients, lingerNs).open(callbacks);
     }
 
     /** As {@link OrderedLog#endSequence}. */

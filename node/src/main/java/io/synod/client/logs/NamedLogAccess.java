@@ -35,7 +35,7 @@ public final class NamedLogAccess extends LogAccess
         super(connector);
         this.machine = machine;
         this.route = route;
-        futures = connector.futures.newGuest(() -> connector.newClient(connect().carried()), lingerNs);
+        futures = connector.futures.newChild(() -> connector.newClient(connect().carried()), lingerNs);
     }
 
     /** The route to the log's replicas. */

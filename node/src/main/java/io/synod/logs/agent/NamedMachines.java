@@ -19,7 +19,7 @@ import io.synod.MachineKind;
 import io.synod.NamedLogs;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
-import io.synod.logs.HostedLog;
+import io.synod.logs.NamedReplica;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.AlarmKind;
 
@@ -46,7 +46,7 @@ final class NamedMachines
     }
 
     /** Returns null for a log without a state machine. */
-    ReplicatedStateMachine create(final HostedLog log)
+    ReplicatedStateMachine create(final NamedReplica log)
     {
         final String name = log.plan().options().machine().orElse(null);
         if (name == null)
@@ -83,11 +83,11 @@ final class NamedMachines
     /** A state machine with a limit. If the limit throws, only its log stops. */
     private final class Limited
     {
-        private final HostedLog log;
+        private final NamedReplica log;
         private final StateLimit limit;
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-        Limited(final HostedLog log, final StateLimit limit)
+        Limited(final NamedReplica log, final StateLimit limit)
         {
             this.log = log;
             this.limit = limit;
@@ -135,9 +135,9 @@ final class NamedMachines
 
     private final class Context implements MachineContext
     {
-        private final HostedLog log;
+        private final NamedReplica log;
 
-        Context(final HostedLog log)
+        Context(final NamedReplica log)
         {
             this.log = log;
         }
@@ -193,7 +193,7 @@ final class NamedMachines
         @Override
         public void reportUnknownLag(final String reader)
         {
-            log.lags().put(reader, HostedLog.UNKNOWN_LAG);
+            log.lags().put(reader, NamedReplica.UNKNOWN_LAG);
         }
 
         @Override

@@ -9,14 +9,14 @@ import io.synod.MachineKind;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogAgent;
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.LogMembership;
 import io.synod.catalog.ReplicaCheck;
-import io.synod.catalog.Roll;
 import io.synod.catalog.Site;
 import io.synod.catalog.ZoneCheck;
 import io.synod.client.logs.ClusterLogs;
-import io.synod.logs.HostedLog;
-import io.synod.logs.LogHost;
 import io.synod.logs.LogSurvey;
+import io.synod.logs.NamedReplica;
+import io.synod.logs.ReplicaManager;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
@@ -28,10 +28,10 @@ public final class NodeCatalog implements AutoCloseable
     private static final long UPKEEP_NS = 100_000_000L;
 
     private final int memberId;
-    private final LogHost host;
+    private final ReplicaManager host;
     private final NamedMachines machines;
     private final ReplicaImports imports;
-    private final HostedReplicas replicas;
+    private final LocalReplicas replicas;
     private final CatalogAgent agent;
     private final Thread thread;
     private ReplicaCheck check;
@@ -40,7 +40,7 @@ public final class NodeCatalog implements AutoCloseable
     public NodeCatalog(
         final int memberId,
         final Site site,
-        final LogHost host,
+        final ReplicaManager host,
         final ClusterLogs logs,
         final Collection<MachineKind> kinds)
     {
@@ -51,8 +51,8 @@ public final class NodeCatalog implements AutoCloseable
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
         imports = new ReplicaImports(host.context().node(), host.heap(), logs, id -> catalog().isDropped(id));
-        replicas = new HostedReplicas(memberId, site, host, imports, wake);
-        agent = new CatalogAgent(memberId, replicas, new HostedSalvage(memberId, host, replicas, logs), logs.link(),
+        replicas = new LocalReplicas(memberId, site, host, imports, wake);
+        agent = new CatalogAgent(memberId, replicas, new LocalSalvage(memberId, host, replicas, logs), logs.link(),
             wake, System.nanoTime());
     }
 
@@ -74,7 +74,7 @@ public final class NodeCatalog implements AutoCloseable
     /** For the survey's thread, after {@link #start}. */
     public LogSurvey.CatalogView view(final long nowNs)
     {
-        final HostedLog own = host.log(Catalog.ID);
+        final NamedReplica own = host.log(Catalog.ID);
         final boolean isOpen = own != null && own.fault() == null;
         // Read before the copy, which is then at least as new, or empty because the replica was opened again.
         final boolean hasCaughtUp =
@@ -84,7 +84,7 @@ public final class NodeCatalog implements AutoCloseable
         final ReplicaCheck.Result result =
             check.look(catalog, isCurrent, isOpen && own.metrics().get(Metric.LEADER_BALLOT) != Ballot.NONE, nowNs);
         final List<CatalogEntry> entries = catalog.entries();
-        final Roll nodes = replicas.nodes().roll();
+        final LogMembership nodes = replicas.nodes().membership();
         return new LogSurvey.CatalogView(entries.stream().skip(1).map(this::listed).toList(), result.notes(),
             result.unreadiness(), ZoneCheck.zonesOf(catalog.zones(), nodes),
             isCurrent ? ZoneCheck.risksOf(entries, catalog.zones(), nodes) : List.of());

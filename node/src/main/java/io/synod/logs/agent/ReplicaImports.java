@@ -26,8 +26,8 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.backup.RestoreMark;
 import io.synod.catalog.ImportSource;
+import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
-import io.synod.catalog.Roll;
 import io.synod.diagnosis.StatusWords;
 import io.synod.hosting.HeapBudget;
 import io.synod.journal.DiskStorage;
@@ -110,7 +110,7 @@ final class ReplicaImports implements AutoCloseable
     {
         final String cause = failures.get(id);
         return cause == null ? null :
-            new Replicas.Local(false, false, MemberSet.EMPTY, Roll.NONE, false, MemberSet.EMPTY, cause, false);
+            new Replicas.Local(false, false, MemberSet.EMPTY, LogMembership.NONE, false, MemberSet.EMPTY, cause, false);
     }
 
     /** Call this when the replica is deleted. */

@@ -15,12 +15,12 @@ import io.synod.member.config.MemberConfig;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.BackupSender;
-import io.synod.retention.HostedSnapshots;
 import io.synod.retention.LogKeeper;
 import io.synod.retention.RetentionConfig;
 import io.synod.retention.SnapshotCourier;
 import io.synod.retention.SnapshotMailbox;
 import io.synod.retention.SnapshotSections;
+import io.synod.retention.SnapshotSource;
 import io.synod.retention.SnapshotTurns;
 import io.synod.role.Limits;
 import io.synod.session.LogState;
@@ -68,23 +68,23 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /** Creates the courier, for the thread that may block on the disk. */
-    public SnapshotCourier newCourier(final boolean isMachineHosted)
+    public SnapshotCourier newCourier(final boolean hasMachine)
     {
-        return new SnapshotCourier(store, mailbox, isMachineHosted, reports);
+        return new SnapshotCourier(store, mailbox, hasMachine, reports);
     }
 
     /** Creates the backup sender, for the thread that may block on the disk. */
-    public BackupSender newBackupSender(final EntryReader log, final boolean isMachineHosted)
+    public BackupSender newBackupSender(final EntryReader log, final boolean hasMachine)
     {
-        return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), isMachineHosted,
+        return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), hasMachine,
             config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
     }
 
     /** Adjusts a retention to this member and its disk size. May block on the disk. */
     public RetentionConfig fitted(
-        final RetentionConfig retention, final MappedJournal journal, final boolean isMachineHosted)
+        final RetentionConfig retention, final MappedJournal journal, final boolean hasMachine)
     {
-        return retention.fittedTo(isMachineHosted, journal.segmentLength(), diskBytes());
+        return retention.fittedTo(hasMachine, journal.segmentLength(), diskBytes());
     }
 
     /**
@@ -117,7 +117,7 @@ public final class MemberSnapshots implements AutoCloseable
         final RetentionConfig retention,
         final Replica replica,
         final MappedJournal journal,
-        final HostedSnapshots machine,
+        final SnapshotSource machine,
         final PeerIdentity identity,
         final FrameSink peers)
     {

@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 class MessagingMutantTest
 {
-    private static final String HOST = "messaging/MessagingHost.java";
+    private static final String HOST = "messaging/MessagingWrapper.java";
     private static final String OUTBOX = "messaging/OutboxState.java";
     private static final String RULE = "transactions.md, messages";
     private static final String CUT = "transactions.md, consistent cut";

@@ -57,14 +57,16 @@ final class CatalogMutants
             "            replicas.change(id, entry.actual().epoch(), null);\n",
             ""),
         Mutant.of("A leader changes a membership that the catalog has not recorded", "C3", MOVER,
-            "                updates.add(new Update.Report(entry.id(), local.roll()));\n",
-            "                updates.add(new Update.Report(entry.id(), local.roll()));\n" +
-            "                final int next = MemberSet.first(local.roll().learners() & entry.wanted().voters());\n" +
+            "                updates.add(new Update.Report(entry.id(), local.membership()));\n",
+            "                updates.add(new Update.Report(entry.id(), local.membership()));\n" +
+            "                final int next = MemberSet.first(local.membership().learners() & " +
+            "entry.wanted().voters());\n" +
             "                if (next >= 0) replicas.change(\n" +
-            "                    entry.id(), local.roll().epoch(), new MemberOrder(MemberChange.PROMOTE, next));\n"),
+            "                    entry.id(), local.membership().epoch(), " +
+            "new MemberOrder(MemberChange.PROMOTE, next));\n"),
         Mutant.of("A late report replaces a newer one", "C3", CATALOG,
-            "        if (roll.epoch() > entry.actual().epoch())\n",
-            "        if (roll.epoch() > 0)\n"),
+            "        if (membership.epoch() > entry.actual().epoch())\n",
+            "        if (membership.epoch() > 0)\n"),
         Mutant.of("A voter leaves before its successor votes", "C4", MOVER,
             "isComplete ? actual.voters() & ~wanted.voters()",
             "wanted.voters() != 0 ? actual.voters() & ~wanted.voters()"),
@@ -100,7 +102,7 @@ final class CatalogMutants
             "                replicas.delete(id);\n",
             ""),
         Mutant.of("A log that returns to a node finds its obsolete replica there", "V2", KEEPER,
-            "(local.isAdmitted() && local.roll().epoch() <= entry.actual().epoch()));",
+            "(local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch()));",
             "false);"),
         Mutant.of("A creation waits for a founder that is gone", "V2", PLANNER,
             "present != MemberSet.EMPTY && (present & ~available) == MemberSet.EMPTY",

@@ -11,7 +11,7 @@ import io.synod.StateLimit;
 import io.synod.StateTable;
 
 /** A named state machine with its timers and bookkeeping. */
-final class HostedMachine
+final class MachineEntry
 {
     private static final long HASH = 0x9E3779B97F4A7C15L;
     private static final int CHANGED_LAST = 1;
@@ -30,7 +30,7 @@ final class HostedMachine
     /** The replicated time of a restore from a backup that this machine has yet to be notified of; 0 if none. */
     private long restoredNs;
 
-    HostedMachine(final MachineName name, final ReplicatedStateMachine machine)
+    MachineEntry(final MachineName name, final ReplicatedStateMachine machine)
     {
         this.name = name;
         this.machine = machine;

@@ -7,26 +7,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.synod.catalog.CatalogEntry;
+import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
-import io.synod.catalog.Roll;
 import io.synod.catalog.Site;
-import io.synod.logs.HostedLog;
-import io.synod.logs.LogHost;
 import io.synod.logs.LogPlan;
+import io.synod.logs.NamedReplica;
+import io.synod.logs.ReplicaManager;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 import io.synod.transport.client.MemberOrder;
 
-/** Adapts the logs of a {@link LogHost} for the catalog's agent. */
-final class HostedReplicas implements Replicas
+/** Adapts the logs of a {@link ReplicaManager} for the catalog's agent. */
+final class LocalReplicas implements Replicas
 {
     private static final long RETRY_NS = 1_000_000_000L;
 
     private final int memberId;
     private final Site site;
-    private final LogHost manager;
+    private final ReplicaManager manager;
     private final ReplicaImports imports;
     private final Runnable wake;
     /** The logs that are being opened or deleted. */
@@ -35,8 +35,9 @@ final class HostedReplicas implements Replicas
     private final Map<Integer, Long> unstored = new ConcurrentHashMap<>();
 
     /** {@code site} has the node's options. */
-    HostedReplicas(
-        final int memberId, final Site site, final LogHost manager, final ReplicaImports imports, final Runnable wake)
+    LocalReplicas(
+        final int memberId, final Site site, final ReplicaManager manager, final ReplicaImports imports,
+        final Runnable wake)
     {
         this.memberId = memberId;
         this.site = site;
@@ -49,14 +50,15 @@ final class HostedReplicas implements Replicas
     public Local nodes()
     {
         return new Local(
-            false, false, MemberSet.EMPTY, rollOf(manager.nodes()), false, manager.nodes().get(Metric.HEARS),
+            false, false, MemberSet.EMPTY, membershipOf(manager.nodes()), false, manager.nodes().get(Metric.HEARS),
             null, false);
     }
 
-    private static Roll rollOf(final MemberMetrics metrics)
+    private static LogMembership membershipOf(final MemberMetrics metrics)
     {
         final Membership members = metrics.control().membership();
-        return members == null ? Roll.NONE : new Roll(members.epoch(), members.voters(), members.learners());
+        return members == null ? LogMembership.NONE :
+            new LogMembership(members.epoch(), members.voters(), members.learners());
     }
 
     @Override
@@ -76,7 +78,7 @@ final class HostedReplicas implements Replicas
     public void alter(final CatalogEntry entry)
     {
         final int id = entry.id();
-        final HostedLog log = manager.log(id);
+        final NamedReplica log = manager.log(id);
         if (log == null || busy.containsKey(id))
         {
             return;
@@ -103,7 +105,7 @@ final class HostedReplicas implements Replicas
         {
             return Local.BUSY;
         }
-        final HostedLog log = manager.log(id);
+        final NamedReplica log = manager.log(id);
         if (log == null)
         {
             return imports.failed(id);
@@ -115,7 +117,8 @@ final class HostedReplicas implements Replicas
             return Local.BUSY;
         }
         final String cause = fault == null ? null : fault.getMessage() == null ? fault.toString() : fault.getMessage();
-        return new Local(false, log.plan().isJoining(), log.plan().founders(), rollOf(log.metrics()), log.isLeader(),
+        return new Local(
+            false, log.plan().isJoining(), log.plan().founders(), membershipOf(log.metrics()), log.isLeader(),
             log.metrics().get(Metric.HEARS), cause, log.isRemoved());
     }
 
@@ -130,7 +133,7 @@ final class HostedReplicas implements Replicas
     {
         await(entry.id(), imports.prepare(new LogPlan(entry.id(), entry.name(), founders, false, entry.options()))
             .thenCompose(manager::reopen));
-        final HostedLog log = manager.log(entry.id());
+        final NamedReplica log = manager.log(entry.id());
         if (log != null && entry.wanted().leader() == memberId)
         {
             log.metrics().control().leadFirst();
@@ -174,7 +177,7 @@ final class HostedReplicas implements Replicas
     @Override
     public void change(final int id, final int epoch, final MemberOrder order)
     {
-        final HostedLog log = manager.log(id);
+        final NamedReplica log = manager.log(id);
         if (log != null)
         {
             log.change(epoch, order);

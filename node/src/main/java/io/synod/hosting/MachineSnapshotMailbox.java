@@ -3,18 +3,18 @@ package io.synod.hosting;
 
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.synod.machine.HostedState;
-import io.synod.retention.HostedSnapshots;
+import io.synod.machine.MachineState;
+import io.synod.retention.SnapshotSource;
 import io.synod.transport.aeron.Sleeper;
 
 /** Passes the state machine's snapshots from its thread to the replica thread, and snapshot requests back. */
-public final class HostedMailbox implements HostedSnapshots
+public final class MachineSnapshotMailbox implements SnapshotSource
 {
     /** No snapshot is wanted. */
     static final long NONE = 0;
 
     private final Sleeper applier;
-    private final AtomicReference<HostedState> taken = new AtomicReference<>();
+    private final AtomicReference<MachineState> taken = new AtomicReference<>();
     private volatile long wantedSlot = NONE;
     private volatile long restoredSlot = NONE;
     private volatile long appliedThrough;
@@ -23,7 +23,7 @@ public final class HostedMailbox implements HostedSnapshots
     private volatile boolean isBlocked;
     private volatile boolean isBlockedByWriting;
 
-    HostedMailbox(final Sleeper applier)
+    MachineSnapshotMailbox(final Sleeper applier)
     {
         this.applier = applier;
     }
@@ -38,7 +38,7 @@ public final class HostedMailbox implements HostedSnapshots
     }
 
     @Override
-    public HostedState poll()
+    public MachineState poll()
     {
         return taken.getAndSet(null);
     }
@@ -92,7 +92,7 @@ public final class HostedMailbox implements HostedSnapshots
     }
 
     /** Passes a snapshot on; null if the machine takes none. */
-    void onTaken(final HostedState state)
+    void onTaken(final MachineState state)
     {
         wantedSlot = NONE;
         isUnsupported = state == null;

@@ -45,7 +45,7 @@ import io.synod.transport.client.MemberOrder;
  * This node's replica of a named log. A fault closes the replica and keeps its directory, so that the node tries again
  * at its next startup; other logs continue. Any thread may call the public methods.
  */
-public final class HostedLog
+public final class NamedReplica
 {
     /** The value in {@link #lags} of a reader whose lag cannot be measured. */
     public static final long UNKNOWN_LAG = -1;
@@ -54,7 +54,7 @@ public final class HostedLog
     private static final int MAX_LOGGED_ERRORS = 20;
     private static final long ERRORS_PERIOD_NS = TimeUnit.HOURS.toNanos(1);
 
-    private final HostContext context;
+    private final NodeContext context;
     private final LogThreads threads;
     private final MemberMetrics metrics = MemberMetrics.unshared();
     private final ReplicaTask replica;
@@ -78,7 +78,7 @@ public final class HostedLog
     private volatile Member member;
     private volatile MemberDuty duty;
 
-    HostedLog(final LogPlan plan, final HostContext context, final LogThreads threads, final ReplicaRouter router)
+    NamedReplica(final LogPlan plan, final NodeContext context, final LogThreads threads, final ReplicaRouter router)
     {
         this.plan = plan;
         this.context = context;

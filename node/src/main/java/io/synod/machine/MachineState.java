@@ -15,9 +15,9 @@ import io.synod.ReplicatedStateMachine;
  * including from {@code snapshot}, surfaces from {@link #writeTo} as an {@link IOException}. The caller should report
  * that, and continue without this snapshot.
  */
-public final class HostedState implements Closeable
+public final class MachineState implements Closeable
 {
-    private final HostPart host;
+    private final ApplierState host;
     private final ReplicatedStateMachine.Snapshot snapshot;
     private final boolean isFrozen;
     /** What the machine threw when the snapshot was taken, or null. */
@@ -26,8 +26,8 @@ public final class HostedState implements Closeable
     /** Null unless the machine is writing. */
     private volatile MachineOutput writing;
 
-    private HostedState(
-        final HostPart host,
+    private MachineState(
+        final ApplierState host,
         final ReplicatedStateMachine.Snapshot snapshot,
         final boolean isFrozen,
         final Throwable failure)
@@ -39,7 +39,7 @@ public final class HostedState implements Closeable
     }
 
     /** Null if the machine takes no snapshots. */
-    static HostedState take(final ReplicatedStateMachine machine, final HostPart host)
+    static MachineState take(final ReplicatedStateMachine machine, final ApplierState host)
     {
         ReplicatedStateMachine.Snapshot snapshot = null;
         try
@@ -50,11 +50,11 @@ public final class HostedState implements Closeable
                 return null;
             }
             checkRestores(machine.getClass());
-            return new HostedState(host, snapshot, snapshot.isFrozen(), null);
+            return new MachineState(host, snapshot, snapshot.isFrozen(), null);
         }
         catch (final Throwable ex)
         {
-            return new HostedState(host, snapshot, true, ex);
+            return new MachineState(host, snapshot, true, ex);
         }
     }
 

@@ -36,22 +36,22 @@ import io.synod.transport.client.NamedLogsStatus;
  * The replicas of named logs on this node. It starts those that have a directory, and opens and deletes others on
  * request. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
  */
-public final class LogHost
+public final class ReplicaManager
 {
     private static final long CLOSE_TIMEOUT_S = 60;
     private static final int PLAN_LENGTH = 8 << 10;
     private static final long START_NS = 30_000_000_000L;
 
-    private final HostContext context;
+    private final NodeContext context;
     private final MemberMetrics nodeMetrics;
     private final LogDirectories directories;
     private final LogSalvage salvage;
     private final LogThreads threads;
     private final ReplicaRouter router;
-    private final Map<Integer, HostedLog> logs = new ConcurrentSkipListMap<>();
+    private final Map<Integer, NamedReplica> logs = new ConcurrentSkipListMap<>();
     /** Guarded by this, as are the fields after it. */
     private final Map<Integer, CompletableFuture<Void>> deletions = new HashMap<>();
-    private Function<HostedLog, ReplicatedStateMachine> machines;
+    private Function<NamedReplica, ReplicatedStateMachine> machines;
     private boolean isClosing;
     private volatile LiveOptions options;
     private final long startNs = System.nanoTime();
@@ -66,7 +66,7 @@ public final class LogHost
     }
 
     /** Opens nothing yet. The metrics are those of log 0. */
-    public LogHost(final HostContext context, final MemberMetrics nodeMetrics, final Sleeper replicaThread)
+    public ReplicaManager(final NodeContext context, final MemberMetrics nodeMetrics, final Sleeper replicaThread)
     {
         this.context = context;
         this.nodeMetrics = nodeMetrics;
@@ -79,7 +79,7 @@ public final class LogHost
         router = new ReplicaRouter(context.node(), nodeMetrics, context.streams().peers(), replicaThread, threads);
     }
 
-    public HostContext context()
+    public NodeContext context()
     {
         return context;
     }
@@ -105,7 +105,7 @@ public final class LogHost
      *
      * @param newMachines creates the state machine of a replica, on a disk thread; returns null for a log without one.
      */
-    public synchronized void start(final Function<HostedLog, ReplicatedStateMachine> newMachines)
+    public synchronized void start(final Function<NamedReplica, ReplicatedStateMachine> newMachines)
     {
         machines = newMachines;
         try
@@ -160,7 +160,7 @@ public final class LogHost
         {
             return deletion.thenCompose(done -> open(plan, preparation));
         }
-        final HostedLog known = logs.get(plan.id());
+        final NamedReplica known = logs.get(plan.id());
         return (known == null ? host(plan, preparation) : known).opened().copy();
     }
 
@@ -173,7 +173,7 @@ public final class LogHost
     /** The preparation must leave a directory with the plan. Its exception is the fault of the new replica. */
     synchronized CompletableFuture<Void> reopen(final LogPlan plan, final FileWork preparation)
     {
-        final HostedLog old = logs.get(plan.id());
+        final NamedReplica old = logs.get(plan.id());
         if (old == null || isClosing)
         {
             return open(plan, preparation);
@@ -184,16 +184,16 @@ public final class LogHost
     }
 
     private synchronized CompletableFuture<Void> replace(
-        final HostedLog old, final LogPlan plan, final FileWork preparation)
+        final NamedReplica old, final LogPlan plan, final FileWork preparation)
     {
         final boolean isHosted = !isClosing && !deletions.containsKey(plan.id()) && old.equals(logs.get(plan.id()));
         return isHosted ? host(plan, preparation).opened().copy() : open(plan, preparation);
     }
 
-    private HostedLog host(final LogPlan plan, final FileWork preparation)
+    private NamedReplica host(final LogPlan plan, final FileWork preparation)
     {
-        final Function<HostedLog, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
-        final HostedLog log = new HostedLog(plan, context, threads, router);
+        final Function<NamedReplica, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
+        final NamedReplica log = new NamedReplica(plan, context, threads, router);
         logs.put(plan.id(), log);
         countReplicas();
         threads.disk.execute(() ->
@@ -218,7 +218,7 @@ public final class LogHost
      * Gives a hosted replica new options, and only then stores them in its plan, because a full disk needs the shorter
      * retention first. The caller must not open or delete the log until the future completes.
      */
-    public synchronized CompletableFuture<Void> alter(final HostedLog log, final LogOptions newOptions)
+    public synchronized CompletableFuture<Void> alter(final NamedReplica log, final LogOptions newOptions)
     {
         return isClosing ? CompletableFuture.failedFuture(closedException()) : CompletableFuture.runAsync(() ->
         {
@@ -260,7 +260,7 @@ public final class LogHost
 
     private void closeAndDelete(final int id, final FileWork removal)
     {
-        final HostedLog log = logs.get(id);
+        final NamedReplica log = logs.get(id);
         if (log == null)
         {
             deleteFiles(id, removal);
@@ -298,13 +298,13 @@ public final class LogHost
     }
 
     /** The replicas in the order of their ids, including those that are opening or have a fault. */
-    public List<HostedLog> logs()
+    public List<NamedReplica> logs()
     {
         return List.copyOf(logs.values());
     }
 
     /** Returns null if this node does not host the log. */
-    public HostedLog log(final int id)
+    public NamedReplica log(final int id)
     {
         return logs.get(id);
     }
@@ -348,7 +348,7 @@ public final class LogHost
     public void use(final LiveOptions newOptions)
     {
         options = newOptions;
-        for (final HostedLog log : logs.values())
+        for (final NamedReplica log : logs.values())
         {
             if (log.takesPart())
             {
@@ -362,7 +362,7 @@ public final class LogHost
     public boolean isHandling()
     {
         return threads.appliers.isInside() ||
-            logs.values().stream().map(HostedLog::member).anyMatch(member -> member != null && member.isHandling());
+            logs.values().stream().map(NamedReplica::member).anyMatch(member -> member != null && member.isHandling());
     }
 
     /** Rejects further changes, and hands over the leadership of all logs. Each latch opens when one is done. */
@@ -372,7 +372,7 @@ public final class LogHost
         {
             isClosing = true;
         }
-        return logs.values().stream().map(HostedLog::startLeaving).filter(Objects::nonNull).toList();
+        return logs.values().stream().map(NamedReplica::startLeaving).filter(Objects::nonNull).toList();
     }
 
     /** Closes the files of all logs. Call this after {@link #startLeaving}, when the node's threads have ended. */
@@ -380,7 +380,7 @@ public final class LogHost
     {
         threads.disk.getQueue().clear();
         awaitEnd(threads.disk);
-        logs.values().stream().map(HostedLog::member).filter(Objects::nonNull).forEach(Member::closeStreams);
+        logs.values().stream().map(NamedReplica::member).filter(Objects::nonNull).forEach(Member::closeStreams);
         final ExecutorService closers = Executors.newFixedThreadPool(
             threads.disk.getCorePoolSize(), threads.disk.getThreadFactory());
         logs.values().forEach(log -> closers.execute(log::closeFiles));

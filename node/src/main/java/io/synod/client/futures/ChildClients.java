@@ -15,35 +15,35 @@ import org.agrona.collections.ArrayListUtil;
 import io.synod.client.aeron.RemoteClient;
 
 /**
- * The future clients of named logs and producers ("guests"), polled by the thread of log 0's client (the "host"). The
- * host's connection does the transport's work for all of them, and learns of new nodes.
+ * The future clients of named logs and producers ("children"), polled by the thread of log 0's client (the "parent").
+ * The parent's connection does the transport's work for all of them, and learns of new nodes.
  * <p>
- * A guest with requests in flight is polled in every iteration, and an idle one at intervals. A guest that stays idle
+ * A child with requests in flight is polled in every iteration, and an idle one at intervals. A child that stays idle
  * closes its connection and its session, and costs nothing until its next request.
  */
-final class Guests
+final class ChildClients
 {
     /** Often enough for keep-alives. */
     private static final long IDLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private final Runnable wakeHost;
-    /** The arriving and present guests. No other guest is referenced here, so a dropped log leaks nothing. */
-    private final Set<Guest> listed = ConcurrentHashMap.newKeySet();
-    private final Queue<Guest> arriving = new ConcurrentLinkedQueue<>();
+    private final Runnable wakeParent;
+    /** The arriving and present children. No other child is referenced here, so a dropped log leaks nothing. */
+    private final Set<Child> listed = ConcurrentHashMap.newKeySet();
+    private final Queue<Child> arriving = new ConcurrentLinkedQueue<>();
     private volatile boolean isEnded;
     private volatile Throwable fault;
 
     // Used only by the polling thread.
 
-    private final ArrayList<Guest> present = new ArrayList<>();
+    private final ArrayList<Child> present = new ArrayList<>();
     /** Connections whose sessions are being closed. */
     private final List<RemoteClient> leaving = new ArrayList<>();
     private long sweptNs = System.nanoTime();
     private boolean isResting = true;
 
-    Guests(final Runnable wakeHost)
+    ChildClients(final Runnable wakeParent)
     {
-        this.wakeHost = wakeHost;
+        this.wakeParent = wakeParent;
     }
 
     /**
@@ -53,21 +53,21 @@ final class Guests
      */
     Pollers.Polled add(final FutureClient client, final long lingerNs)
     {
-        return new Guest(client, lingerNs);
+        return new Child(client, lingerNs);
     }
 
-    /** Whether no guest had work pending in the last iteration. */
+    /** Whether no child had work pending in the last iteration. */
     boolean isResting()
     {
         return isResting;
     }
 
-    /** Call this before the host's connection is polled, which sends what the guests have offered. */
+    /** Call this before the parent's connection is polled, which sends what the children have offered. */
     int work()
     {
-        for (Guest guest = arriving.poll(); guest != null; guest = arriving.poll())
+        for (Child child = arriving.poll(); child != null; child = arriving.poll())
         {
-            present.add(guest);
+            present.add(child);
         }
         return present.isEmpty() && leaving.isEmpty() ? 0 : workPresent(System.nanoTime());
     }
@@ -79,24 +79,24 @@ final class Guests
         isResting = true;
         for (int i = present.size() - 1; i >= 0; i--)
         {
-            final Guest guest = present.get(i);
-            if (guest.isDue || isSweep || !guest.client.isResting())
+            final Child child = present.get(i);
+            if (child.isDue || isSweep || !child.client.isResting())
             {
-                workCount += guest.work(nowNs);
-                if (guest.isOver || guest.tryLeave(nowNs))
+                workCount += child.work(nowNs);
+                if (child.isOver || child.tryLeave(nowNs))
                 {
                     ArrayListUtil.fastUnorderedRemove(present, i);
                 }
                 else
                 {
-                    isResting &= guest.client.isResting();
+                    isResting &= child.client.isResting();
                 }
             }
         }
         if (isSweep)
         {
             sweptNs = nowNs;
-            leaving.removeIf(Guests::tryClose);
+            leaving.removeIf(ChildClients::tryClose);
         }
         return workCount;
     }
@@ -112,9 +112,9 @@ final class Guests
     }
 
     /**
-     * Rejects the requests of all guests from now on. Any thread may call this.
+     * Rejects the requests of all children from now on. Any thread may call this.
      *
-     * @param reason the fault that stopped the host; null if it was closed.
+     * @param reason the fault that stopped the parent; null if it was closed.
      */
     void end(final Throwable reason)
     {
@@ -123,13 +123,13 @@ final class Guests
             fault = reason;
         }
         isEnded = true;
-        listed.forEach(guest -> guest.client.end(fault));
+        listed.forEach(child -> child.client.end(fault));
     }
 
-    /** Fails all requests, and starts to close all sessions. The host's thread calls this before it exits. */
+    /** Fails all requests, and starts to close all sessions. The parent's thread calls this before it exits. */
     void prepareClose()
     {
-        present.forEach(Guest::finish);
+        present.forEach(Child::finish);
         present.clear();
         leaving.forEach(RemoteClient::prepareClose);
     }
@@ -141,7 +141,7 @@ final class Guests
         leaving.clear();
     }
 
-    private final class Guest implements Pollers.Polled
+    private final class Child implements Pollers.Polled
     {
         private final FutureClient client;
         private final long lingerNs;
@@ -153,7 +153,7 @@ final class Guests
         private long usedNs;
         private boolean isOver;
 
-        private Guest(final FutureClient client, final long lingerNs)
+        private Child(final FutureClient client, final long lingerNs)
         {
             this.client = client;
             this.lingerNs = lingerNs;
@@ -170,7 +170,7 @@ final class Guests
             {
                 arrive();
             }
-            wakeHost.run();
+            wakeParent.run();
         }
 
         private void arrive()
@@ -192,7 +192,7 @@ final class Guests
             return fault != null;
         }
 
-        /** Fails the guest's requests, and ends its session at the next sweep. */
+        /** Fails the child's requests, and ends its session at the next sweep. */
         @Override
         public void close()
         {
@@ -222,7 +222,7 @@ final class Guests
             }
             catch (final RuntimeException ex)
             {
-                // The log was dropped, for instance. The other guests continue.
+                // The log was dropped, for instance. The other children continue.
                 client.onError(ex);
                 finish();
                 return 1;
@@ -241,9 +241,9 @@ final class Guests
             isListed.set(false);
             if (isDue)
             {
-                // A request was added while this guest still counted as listed.
+                // A request was added while this child still counted as listed.
                 arrive();
-                wakeHost.run();
+                wakeParent.run();
             }
             return true;
         }

@@ -15,7 +15,7 @@ import io.synod.server.RightsCheck;
  * Calls the hosted machine's {@link StateLimit} on the replica's thread. Exceptions of the limit are reported and do
  * not stop the member, because a client's request can cause them.
  */
-public final class HostedLimit implements RightsCheck.Authorizer
+public final class GuardedLimit implements RightsCheck.Authorizer
 {
     private final Consumer<Throwable> reports;
     /** Ends with the request being checked, so that the limit cannot read the next one. */
@@ -28,15 +28,15 @@ public final class HostedLimit implements RightsCheck.Authorizer
     private HeapBudget budget;
     private long countedBytes;
 
-    HostedLimit(final Consumer<Throwable> reports)
+    GuardedLimit(final Consumer<Throwable> reports)
     {
         this.reports = reports;
     }
 
     /** For a member without a state machine. */
-    public static HostedLimit none()
+    public static GuardedLimit none()
     {
-        return new HostedLimit(null);
+        return new GuardedLimit(null);
     }
 
     /** Sets the machine's limit, or null if it has none. Call this before the member's threads start. */

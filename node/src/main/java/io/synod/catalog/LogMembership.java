@@ -8,10 +8,10 @@ import io.synod.protocol.MemberSet;
  *
  * @param epoch grows with each change; 0 before the log is formed.
  */
-public record Roll(int epoch, long voters, long learners)
+public record LogMembership(int epoch, long voters, long learners)
 {
     /** The membership of a log that is not formed, or of a replica that is not admitted. */
-    public static final Roll NONE = new Roll(0, MemberSet.EMPTY, MemberSet.EMPTY);
+    public static final LogMembership NONE = new LogMembership(0, MemberSet.EMPTY, MemberSet.EMPTY);
 
     /** Returns the voters and the learners. */
     public long members()

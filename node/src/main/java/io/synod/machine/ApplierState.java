@@ -25,7 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param timers         from {@link ReplicatedTimers#copy}.
  * @param answers        from {@link KeptReplies#copy}; empty for none.
  */
-record HostPart(
+record ApplierState(
     long appliedThrough,
     long lastSequence,
     long timeNs,
@@ -56,7 +56,7 @@ record HostPart(
         out.write(answers.byteArray(), answers.wrapAdjustment(), answers.capacity());
     }
 
-    static HostPart read(final DataInputStream in) throws IOException
+    static ApplierState read(final DataInputStream in) throws IOException
     {
         try
         {
@@ -69,7 +69,7 @@ record HostPart(
         }
     }
 
-    private static HostPart readWhole(final DataInputStream in) throws IOException
+    private static ApplierState readWhole(final DataInputStream in) throws IOException
     {
         final int format = in.readInt();
         if (format != FORMAT)
@@ -99,7 +99,7 @@ record HostPart(
         {
             timers.addLong(in.readLong());
         }
-        return new HostPart(appliedThrough, lastSequence, timeNs, machineDigest, skippedDigest, timers,
+        return new ApplierState(appliedThrough, lastSequence, timeNs, machineDigest, skippedDigest, timers,
             version == 1 ? new UnsafeBuffer(new byte[0]) : KeptReplies.read(in));
     }
 }

@@ -12,22 +12,22 @@ import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Salvage;
 import io.synod.failure.Reason;
-import io.synod.logs.HostedLog;
-import io.synod.logs.LogHost;
 import io.synod.logs.LogPlan;
+import io.synod.logs.NamedReplica;
+import io.synod.logs.ReplicaManager;
 import io.synod.protocol.MemberSet;
 
-/** Lets the catalog's agent repair and recover the logs of a {@link LogHost}. For the agent's thread. */
-final class HostedSalvage implements Salvage
+/** Lets the catalog's agent repair and recover the logs of a {@link ReplicaManager}. For the agent's thread. */
+final class LocalSalvage implements Salvage
 {
     private final int memberId;
-    private final LogHost manager;
-    private final HostedReplicas replicas;
+    private final ReplicaManager manager;
+    private final LocalReplicas replicas;
     private final NamedLogs logs;
     /** The reads in flight. Each waits for as long as its log has no leader. */
     private final Map<Integer, CompletableFuture<?>> probes = new HashMap<>();
 
-    HostedSalvage(final int memberId, final LogHost manager, final HostedReplicas replicas, final NamedLogs logs)
+    LocalSalvage(final int memberId, final ReplicaManager manager, final LocalReplicas replicas, final NamedLogs logs)
     {
         this.memberId = memberId;
         this.manager = manager;
@@ -38,7 +38,7 @@ final class HostedSalvage implements Salvage
     @Override
     public boolean isDamaged(final int id)
     {
-        final HostedLog log = manager.log(id);
+        final NamedReplica log = manager.log(id);
         return log != null && log.isDamaged();
     }
 

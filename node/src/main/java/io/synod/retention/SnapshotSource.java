@@ -2,17 +2,17 @@
 package io.synod.retention;
 
 import io.synod.annotation.Internal;
-import io.synod.machine.HostedState;
+import io.synod.machine.MachineState;
 
 /** The snapshots of a hosted state machine, which lives on another thread. Called on the replica's thread. */
 @Internal
-public interface HostedSnapshots
+public interface SnapshotSource
 {
     /** Requests a snapshot at a slot that the machine has not passed yet. */
     void request(long slot);
 
     /** Returns the requested snapshot, once; null before it is ready and afterward. */
-    HostedState poll();
+    MachineState poll();
 
     /** Whether a request has shown that the machine does not support snapshots, so the whole log must be kept. */
     boolean isUnsupported();

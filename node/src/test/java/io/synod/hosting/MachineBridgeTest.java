@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What a timer that waits for time makes of the log, at a member that leads alone. */
-final class MachineHostTest
+final class MachineBridgeTest
 {
     private static final long MILLISECOND_NS = 1_000_000L;
 
@@ -30,17 +30,17 @@ final class MachineHostTest
         throw new AssertionError(problem);
     }, new Sleeper());
 
-    private MachineHost host()
+    private MachineBridge host()
     {
         final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
         digests[0] = 5;
         // No peers and no clients.
-        return new MachineHost(
+        return new MachineBridge(
             mailbox, cluster.replica(0), null, new PeerIdentity(new MemberIdentity(7, 0, 0), 1, 1, digests), null,
             new Group(Membership.ofVoters(1)), cluster::nowNs);
     }
 
-    private void work(final MachineHost host, final int milliseconds)
+    private void work(final MachineBridge host, final int milliseconds)
     {
         for (int i = 0; i < milliseconds; i++)
         {
@@ -62,7 +62,7 @@ final class MachineHostTest
         // given
         cluster.run(1000 * MILLISECOND_NS);
         assertEquals(Role.LEADER, cluster.replica(0).role());
-        final MachineHost host = host();
+        final MachineBridge host = host();
         final long before = accepts();
 
         // when: a timer is due, and nothing is decided

@@ -19,7 +19,7 @@ import io.synod.member.config.MemberConfig;
  * @param nodeFaults  takes errors that stop the node.
  * @param isUpgraded  as in {@link io.synod.member.clients.MemberWiring}.
  */
-public record HostContext(
+public record NodeContext(
     MemberConfig node,
     NodeStreams streams,
     HeapBudget heap,

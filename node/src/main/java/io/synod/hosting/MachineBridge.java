@@ -23,7 +23,7 @@ import io.synod.transport.StateDigests;
  * The replica thread's part of hosting a state machine: sends its replies and digests, and appends an entry when a
  * timer is due.
  */
-public final class MachineHost
+public final class MachineBridge
 {
     private static final long TICK_INTERVAL_NS = 10_000_000L;
 
@@ -54,7 +54,7 @@ public final class MachineHost
      * @param mailbox shared with the applier thread.
      * @param clock   the same as the replica's.
      */
-    public MachineHost(
+    public MachineBridge(
         final ApplierMailbox mailbox,
         final Replica replica,
         final ClientService service,

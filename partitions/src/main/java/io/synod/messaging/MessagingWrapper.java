@@ -20,7 +20,7 @@ import io.synod.messaging.codec.PrefixedSnapshot;
 import io.synod.support.FieldWriter;
 
 /** Wraps a {@link MessagingMachine}: keeps its outbox, and passes each incoming message to it once and in order. */
-final class MessagingHost implements ReplicatedStateMachine
+final class MessagingWrapper implements ReplicatedStateMachine
 {
     private static final int FORMAT = 1;
     private static final int MAX_SHORT_LENGTH = 2048;
@@ -34,7 +34,7 @@ final class MessagingHost implements ReplicatedStateMachine
     private final Courier courier;
     private final StateLimit limit;
 
-    MessagingHost(
+    MessagingWrapper(
         final MachineContext context, final Function<? super OutboxState, ? extends MessagingMachine> factory)
     {
         logId = context.logId();
