@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import io.synod.ReplicatedStateMachine;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
-import io.synod.machine.KeptReplies;
+import io.synod.machine.ReplyCache;
 import io.synod.machine.ReplySink;
 import io.synod.machine.SkipList;
 import io.synod.machines.MachineName;
@@ -82,7 +82,7 @@ public class ApplierBenchmark extends AverageTimeBenchmark
             NAME.putPrefix(batch, offset + BatchDescriptor.HEADER_LENGTH);
         }
         applier = new Applier(this::read, isNamed ? new StateMachines().add(NAME.toString(), new Sum()) : new Sum(),
-            new Replies(), new DigestHistory(), SkipList.empty(), new KeptReplies(REMEMBERED));
+            new Replies(), new DigestHistory(), SkipList.empty(), new ReplyCache(REMEMBERED));
     }
 
     private boolean read(final long slot, final Entry into)

@@ -94,7 +94,7 @@ final class DiskReserve
         try (FileChannel channel = SpareDescriptors.open(
             path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------")))
         {
-            final ByteBuffer zeros = ByteBuffer.allocate(SegmentMaker.PIECE_LENGTH);
+            final ByteBuffer zeros = ByteBuffer.allocate(SegmentAllocator.PIECE_LENGTH);
             final long limit = length + more;
             while (length < limit)
             {

@@ -69,7 +69,7 @@ final class FirstSegment
         final long position = segments.nextBasePosition();
         final int format = storage.isSmall() ? SegmentDescriptor.GROWING_FORMAT : SegmentDescriptor.FORMAT_VERSION;
         final Storage.NewFile made =
-            storage.create(SegmentDescriptor.NEW_NAME, fileLength, SegmentMaker.PIECE_LENGTH);
+            storage.create(SegmentDescriptor.NEW_NAME, fileLength, SegmentAllocator.PIECE_LENGTH);
         if (!made.begin(SegmentDescriptor.header(format, position, segments.segmentLength(), incarnation)) ||
             storage.isSmall() && !made.fill(fileLength))
         {
@@ -148,7 +148,7 @@ final class FirstSegment
         final int offset = (int)(position - lastBasePosition());
         final boolean isShort = segments.growing() != null;
         final int length = isShort ? (int)(segments.filledLimit() - position) : segments.segmentLength() - offset;
-        refuseNoRoom(storage.fill(name, offset, length, SegmentMaker.PIECE_LENGTH), name);
+        refuseNoRoom(storage.fill(name, offset, length, SegmentAllocator.PIECE_LENGTH), name);
         if (!isShort)
         {
             segments.filledLimit(Segments.ALL_FILLED);
@@ -184,7 +184,7 @@ final class FirstSegment
         final GrowingSegment growing = segments.growing();
         final long limit = Math.min(growing == null ? segment.limit() : growing.wantedLimit(), wanted);
         final int length = (int)(limit - from);
-        if (!storage.fill(segment.name, segment.offset(from), length, SegmentMaker.PIECE_LENGTH))
+        if (!storage.fill(segment.name, segment.offset(from), length, SegmentAllocator.PIECE_LENGTH))
         {
             return false;
         }

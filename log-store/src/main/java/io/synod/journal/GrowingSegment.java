@@ -47,7 +47,7 @@ final class GrowingSegment
     boolean extendFor(final long position, final int length)
     {
         return storage.makeRoomToTruncate(length) &&
-            storage.fill(name, (int)(position - basePosition), length, SegmentMaker.PIECE_LENGTH);
+            storage.fill(name, (int)(position - basePosition), length, SegmentAllocator.PIECE_LENGTH);
     }
 
     /** Returns the initial length of a growing file. */
@@ -71,7 +71,8 @@ final class GrowingSegment
         final int from = (int)(segments.filledLimit() - basePosition);
         final int needed = (int)Math.min(segments.segmentLength(), neededLimit - basePosition);
         final int length = BitUtil.findNextPositivePowerOfTwo(needed);
-        if (length == segments.segmentLength() || !storage.fill(name, from, length - from, SegmentMaker.PIECE_LENGTH))
+        if (length == segments.segmentLength() ||
+            !storage.fill(name, from, length - from, SegmentAllocator.PIECE_LENGTH))
         {
             wantedLength = length;
             segments.wakeSyncer();

@@ -46,7 +46,7 @@ public final class JournalInspection implements AutoCloseable
     private Segments files;
     private SegmentView segments;
     private final List<JournalDamage> damages = new ArrayList<>();
-    private final List<RecalledJournal> recalled = new ArrayList<>();
+    private final List<ReadOnlyJournal> recalled = new ArrayList<>();
     private long tailPosition;
     private long durablePosition;
 
@@ -296,7 +296,7 @@ public final class JournalInspection implements AutoCloseable
     {
         final Recovery recovery =
             new Recovery(files, segments, identity, mark, isThisBoot).scan(Recovery.NO_OBSERVER);
-        final RecalledJournal journal = new RecalledJournal(
+        final ReadOnlyJournal journal = new ReadOnlyJournal(
             new ReadOnlyDirectory(directory), files, segments, recovery, identity.startPosition());
         recalled.add(journal);
         return journal;

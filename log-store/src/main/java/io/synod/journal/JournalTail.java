@@ -16,7 +16,7 @@ final class JournalTail
     final Paddings paddings = new Paddings();
     private final SegmentView segments;
     private final Runnable onNextMissed;
-    private final RecordDraft draft;
+    private final RecordBuffer draft;
     private final RecordEncoder encoder;
     private final Watermark tail;
     private final Watermark durable;
@@ -32,7 +32,7 @@ final class JournalTail
     JournalTail(
         final SegmentView segments,
         final Runnable onNextMissed,
-        final RecordDraft draft,
+        final RecordBuffer draft,
         final RecordEncoder encoder,
         final Watermark tail,
         final Watermark durable)

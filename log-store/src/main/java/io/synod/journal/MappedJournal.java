@@ -37,9 +37,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final JournalDirectory directory;
     private final JournalReaders readers;
     private final LongHashSet damagedBodies;
-    private final CutPoints cutPoints;
+    private final TruncationPoints cutPoints;
     private final RecordEncoder encoder;
-    private final RecordDraft draft;
+    private final RecordBuffer draft;
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry scratch = new Entry();
     private final JournalTail tail;
@@ -64,18 +64,18 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final SegmentView.Opener opener = files.opener(directory.storage());
         this.damagedBodies = damagedBodies;
         this.readers = new JournalReaders(files, opener, slots);
-        this.cutPoints = new CutPoints(files.segmentLength());
+        this.cutPoints = new TruncationPoints(files.segmentLength());
         encoder = new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
         final Watermark durable = new Watermark();
         final Watermark tailMark = new Watermark();
         tailMark.setRelease(tailPosition);
         isSmall = directory.storage().isSmall();
         final boolean isHeaderLast = durability == Durability.WRITTEN;
-        draft = isSmall ? RecordDraft.pooled(isHeaderLast) : new RecordDraft(isHeaderLast);
+        draft = isSmall ? RecordBuffer.pooled(isHeaderLast) : new RecordBuffer(isHeaderLast);
         tail = new JournalTail(segments, files::onNextMissed, draft, encoder, tailMark, durable);
         durable.setRelease(directory.mark().durablePosition());
         vouchablePosition = tail.position();
-        final SegmentMaker maker = new SegmentMaker(
+        final SegmentAllocator maker = new SegmentAllocator(
             directory.storage(), files, new SegmentRemover(directory.storage(), files, directory.mark(), durability),
             directory.incarnation(), durability);
         final SegmentView syncersView = SegmentView.sharing(files, opener, 1);
@@ -442,7 +442,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
      */
     public void shareForces(final WriteAhead file, final Runnable onDurable)
     {
-        syncer.share(new SharedForce(directory.identity().group(), incarnation().digest(), syncer, file, onDurable));
+        syncer.share(new SharedSync(directory.identity().group(), incarnation().digest(), syncer, file, onDurable));
     }
 
     public Incarnation incarnation()

@@ -15,7 +15,7 @@ import io.synod.port.RecordHandler;
 final class Replayer
 {
     private final IndexedRecords records;
-    private final CutPoints cutPoints;
+    private final TruncationPoints cutPoints;
     private final LongHashSet damagedBodies;
     private final RecordHandler handler;
     private final AcceptorState state = new AcceptorState();
@@ -24,7 +24,7 @@ final class Replayer
     /** Creates a single-use replayer. {@code damagedBodies} has the positions of records whose bodies are damaged. */
     Replayer(
         final IndexedRecords records,
-        final CutPoints cutPoints,
+        final TruncationPoints cutPoints,
         final LongHashSet damagedBodies,
         final boolean isTruncated,
         final RecordHandler handler)

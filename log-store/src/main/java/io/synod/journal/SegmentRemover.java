@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Removes truncated segments on the syncer thread, oldest first. It keeps some files for {@link SegmentMaker} to
+ * Removes truncated segments on the syncer thread, oldest first. It keeps some files for {@link SegmentAllocator} to
  * recycle, because their blocks are allocated and their pages are cached. A file that a reader has mapped is deleted
  * instead, so that the mapping stays valid.
  */

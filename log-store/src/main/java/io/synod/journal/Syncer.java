@@ -20,7 +20,7 @@ public final class Syncer
 
     private final Segments files;
     private final SegmentView segments;
-    private final SegmentMaker maker;
+    private final SegmentAllocator maker;
     private final SlotIndex index;
     private final Mark mark;
     private final Watermark tail;
@@ -33,7 +33,7 @@ public final class Syncer
     private boolean isMarkDue;
 
     /** Null unless short runs of records become durable in a {@link WriteAhead} file. */
-    private SharedForce shared;
+    private SharedSync shared;
 
     /** Durable records from this position on are in the write-ahead file, but may be unsynced in the journal. */
     private long sharedFrom = NOT_SHARED;
@@ -46,7 +46,7 @@ public final class Syncer
     Syncer(
         final Segments files,
         final SegmentView segments,
-        final SegmentMaker maker,
+        final SegmentAllocator maker,
         final SlotIndex index,
         final Mark mark,
         final Watermark tail,
@@ -134,7 +134,7 @@ public final class Syncer
         }
     }
 
-    void share(final SharedForce newShared)
+    void share(final SharedSync newShared)
     {
         shared = durability == Durability.WRITTEN ? null : newShared;
     }

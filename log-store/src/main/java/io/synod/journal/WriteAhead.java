@@ -38,11 +38,11 @@ public final class WriteAhead implements AutoCloseable
     private final WriteAheadFile file;
     private final ByteBuffer bytes;
     private final UnsafeBuffer frame;
-    private final ArrayList<SharedForce> staged = new ArrayList<>();
+    private final ArrayList<SharedSync> staged = new ArrayList<>();
 
     /** The journals with pieces since the last checkpoint began. {@code unforced} has those that it has yet to sync. */
-    private ArrayDeque<SharedForce> listed = new ArrayDeque<>();
-    private ArrayDeque<SharedForce> unforced = new ArrayDeque<>();
+    private ArrayDeque<SharedSync> listed = new ArrayDeque<>();
+    private ArrayDeque<SharedSync> unforced = new ArrayDeque<>();
     private int frameLength = WriteAheadFile.FRAME_HEADER_LENGTH;
     private long position;
     private long checkpointPosition;
@@ -119,7 +119,7 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /** Copies a range of a segment into the next frame. */
-    void add(final SharedForce journal, final Segment segment, final long from, final long limit)
+    void add(final SharedSync journal, final Segment segment, final long from, final long limit)
     {
         final int length = (int)(limit - from);
         frameLength = WriteAheadFile.putPiece(frame, frameLength, journal, segment, from, length);
@@ -196,7 +196,7 @@ public final class WriteAhead implements AutoCloseable
         frameLength = WriteAheadFile.FRAME_HEADER_LENGTH;
         for (int i = 0; i < staged.size(); i++)
         {
-            final SharedForce journal = staged.get(i);
+            final SharedSync journal = staged.get(i);
             if (!journal.isListed)
             {
                 journal.isListed = true;
@@ -237,7 +237,7 @@ public final class WriteAhead implements AutoCloseable
 
     private void beginCheckpoint()
     {
-        final ArrayDeque<SharedForce> empty = unforced;
+        final ArrayDeque<SharedSync> empty = unforced;
         unforced = listed;
         listed = empty;
         unforced.forEach(journal -> journal.isListed = false);
@@ -263,7 +263,7 @@ public final class WriteAhead implements AutoCloseable
         }
     }
 
-    private static boolean areForced(final ArrayDeque<SharedForce> journals)
+    private static boolean areForced(final ArrayDeque<SharedSync> journals)
     {
         return journals.stream().noneMatch(journal -> journal.syncer.needsCheckpoint());
     }

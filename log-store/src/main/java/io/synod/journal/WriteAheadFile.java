@@ -64,7 +64,7 @@ final class WriteAheadFile implements AutoCloseable
     static void create(final Storage storage, final int ringLength, final long salt)
     {
         final int length = RING_OFFSET + ringLength;
-        final Storage.NewFile made = storage.create(NEW_NAME, length, SegmentMaker.PIECE_LENGTH);
+        final Storage.NewFile made = storage.create(NEW_NAME, length, SegmentAllocator.PIECE_LENGTH);
         try
         {
             SmallFile.refuseNoRoom(storage, NAME, made.fill(length));
@@ -192,7 +192,7 @@ final class WriteAheadFile implements AutoCloseable
     static int putPiece(
         final UnsafeBuffer frame,
         final int at,
-        final SharedForce journal,
+        final SharedSync journal,
         final Segment segment,
         final long from,
         final int length)

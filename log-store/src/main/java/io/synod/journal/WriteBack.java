@@ -64,7 +64,7 @@ final class WriteBack
         if (needed > length)
         {
             SmallFile.refuseNoRoom(
-                storage, name, storage.fill(name, length, needed - length, SegmentMaker.PIECE_LENGTH));
+                storage, name, storage.fill(name, length, needed - length, SegmentAllocator.PIECE_LENGTH));
         }
         try (Segment segment = Segment.open(storage, name))
         {

@@ -5,7 +5,8 @@
  * <pre>
  *   replica's thread          MappedJournal ----&gt; JournalTail ----&gt; tail ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *                                         | place, read                                               v
- *                                         +--&gt; SlotIndex    Segments &lt;--- SegmentMaker &lt;--- Syncer, its thread
+ *                                         +--&gt; SlotIndex    Segments &lt;--- SegmentAllocator &lt;--- Syncer, its
+ * thread
  *                                                 ^            ^                                      |
  *   readers' threads               JournalReader -+------------+        durable &lt; ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *

@@ -31,7 +31,7 @@ final class BoundedMappingsTest
     private static final int BODY_LENGTH = 900;
     private static final long BALLOT = 1L << 8;
 
-    /** Greatest number of segments ahead of the writer, as in {@link SegmentMaker}. */
+    /** Greatest number of segments ahead of the writer, as in {@link SegmentAllocator}. */
     private static final int AHEAD = 8;
 
     /** The last segments up to the tail, one that is being left, the writer's old ones, the syncer's, the mark. */

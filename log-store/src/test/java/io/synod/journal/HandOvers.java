@@ -103,7 +103,7 @@ final class HandOvers
         final Mark mark = Mark.open(storage);
         final SegmentRemover remover = new SegmentRemover(storage, segments, mark, durability);
         return new Syncer(
-            segments, view(segments), new SegmentMaker(storage, segments, remover, INCARNATION, durability),
+            segments, view(segments), new SegmentAllocator(storage, segments, remover, INCARNATION, durability),
             new SlotIndex(storage, 2), mark, tail, new Watermark(), durability);
     }
 
@@ -125,7 +125,7 @@ final class HandOvers
             segments.add(segment(new HeapFile(), 0));
             tailMark.setRelease(SegmentDescriptor.HEADER_LENGTH);
             tail = new JournalTail(
-                view(segments), () -> {}, new RecordDraft(true), encoder, tailMark, new Watermark());
+                view(segments), () -> {}, new RecordBuffer(true), encoder, tailMark, new Watermark());
         }
 
         @Actor

@@ -27,14 +27,14 @@ final class SegmentRollTest
         final BlockStorage storage = new BlockStorage();
         final Segments segments = new Segments(0, LONG_SEGMENT);
         final int ahead = durability == Durability.FLUSHED ? 1 : 2;
-        try (SegmentMaker first = maker(storage, segments, durability))
+        try (SegmentAllocator first = maker(storage, segments, durability))
         {
             for (int i = 0; i < ahead; i++)
             {
                 makeOne(first, segments);
             }
         }
-        try (SegmentMaker maker = maker(storage, segments, durability))
+        try (SegmentAllocator maker = maker(storage, segments, durability))
         {
             // It begins, and is a MiB ahead then; before the writer has written, it goes no further.
             assertTrue(stepsUntilIdle(maker, 0) <= 18);
@@ -51,11 +51,11 @@ final class SegmentRollTest
     {
         final BlockStorage storage = new BlockStorage();
         final Segments segments = new Segments(0, LONG_SEGMENT);
-        try (SegmentMaker maker = maker(storage, segments, Durability.FLUSHED))
+        try (SegmentAllocator maker = maker(storage, segments, Durability.FLUSHED))
         {
             makeOne(maker, segments);
         }
-        try (SegmentMaker maker = maker(storage, segments, Durability.FLUSHED))
+        try (SegmentAllocator maker = maker(storage, segments, Durability.FLUSHED))
         {
             stepsUntilIdle(maker, LONG_SEGMENT / 4);
             assertEquals(1, segments.count());
@@ -74,7 +74,7 @@ final class SegmentRollTest
     {
         final BlockStorage storage = new BlockStorage();
         final Segments segments = new Segments(0, LONG_SEGMENT);
-        try (SegmentMaker maker = maker(storage, segments, Durability.WRITTEN))
+        try (SegmentAllocator maker = maker(storage, segments, Durability.WRITTEN))
         {
             makeOne(maker, segments);
             stepsUntilIdle(maker, LONG_SEGMENT * 7L / 8);
@@ -82,15 +82,15 @@ final class SegmentRollTest
         }
     }
 
-    private static SegmentMaker maker(
+    private static SegmentAllocator maker(
         final BlockStorage storage, final Segments segments, final Durability durability)
     {
         final SegmentRemover remover = new SegmentRemover(storage, segments, null, durability);
-        return new SegmentMaker(storage, segments, remover, Journals.INCARNATION, durability);
+        return new SegmentAllocator(storage, segments, remover, Journals.INCARNATION, durability);
     }
 
     /** Does all steps for one segment. */
-    private static void makeOne(final SegmentMaker maker, final Segments segments)
+    private static void makeOne(final SegmentAllocator maker, final Segments segments)
     {
         final long wanted = segments.nextBasePosition();
         while (segments.nextBasePosition() == wanted)
@@ -99,7 +99,7 @@ final class SegmentRollTest
         }
     }
 
-    private static int stepsUntilIdle(final SegmentMaker maker, final long tailPosition)
+    private static int stepsUntilIdle(final SegmentAllocator maker, final long tailPosition)
     {
         int steps = 0;
         while (maker.work(tailPosition, 0) > 0)

@@ -39,7 +39,7 @@ public final class CatalogAgent
     private final Repairer repairer;
     private final Recoverer recoverer;
     private final Removals removals = new Removals();
-    private final Presence presence = new Presence();
+    private final NodeLiveness presence = new NodeLiveness();
     /** The logs that must be checked before the next sweep. */
     private final Set<Integer> pending = new TreeSet<>();
     private volatile Catalog local = new Catalog();

@@ -120,33 +120,33 @@ final class Recoverer
     private CompletableFuture<Salvage.Contents> inspect(final int id, final Replicas.Local local)
     {
         final boolean isNeedless = local != null && local.fault() == null && (!local.isAdmitted() ||
-            2 * MemberSet.size(local.heard() & local.membership().voters()) > MemberSet.size(
-            local.membership().voters()));
+            2 * MemberSet.size(local.heard() & local.membership().voters()) >
+            MemberSet.size(local.membership().voters()));
         return isNeedless ? CompletableFuture.completedFuture(Salvage.Contents.UNKNOWN) : salvage.inspect(id);
     }
 
-    private Finding findingOf(
+    private ReplicaReport findingOf(
         final CatalogEntry entry, final Replicas.Local local, final CompletableFuture<Salvage.Contents> inspected)
     {
         final Salvage.Contents contents = inspected.exceptionally(ex -> Salvage.Contents.UNKNOWN).join();
         if (local == null)
         {
             // A directory whose plan is damaged has no replica until the plan is written again.
-            return new Finding(
+            return new ReplicaReport(
                 nodeId, inspected.isCompletedExceptionally() ? State.EMPTY : State.STOPPED, LogMembership.NONE,
                 MemberSet.EMPTY, contents, "");
         }
         if (local.fault() != null)
         {
-            return new Finding(
+            return new ReplicaReport(
                 nodeId, salvage.isDamaged(entry.id()) ? State.DAMAGED : State.STOPPED, local.membership(),
                 MemberSet.EMPTY, contents, printable(local.fault()));
         }
         final String problem = inspected.handle((done, ex) ->
             ex == null ? "" : printable(String.valueOf(Causes.unwrap(ex)))).join();
         return local.isAdmitted() ?
-            new Finding(nodeId, State.RUNNING, local.membership(), local.heard(), contents, problem) :
-            new Finding(nodeId, State.EMPTY, LogMembership.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
+            new ReplicaReport(nodeId, State.RUNNING, local.membership(), local.heard(), contents, problem) :
+            new ReplicaReport(nodeId, State.EMPTY, LogMembership.NONE, MemberSet.EMPTY, Salvage.Contents.UNKNOWN, "");
     }
 
     private static String printable(final String cause)

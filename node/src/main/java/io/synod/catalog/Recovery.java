@@ -24,7 +24,7 @@ record Recovery(Inquiry inquiry, Order order)
      * @param epoch  the log's recorded membership at that time.
      * @param isOpen whether a running node has yet to respond.
      */
-    record Inquiry(long round, int epoch, boolean isOpen, List<Finding> findings)
+    record Inquiry(long round, int epoch, boolean isOpen, List<ReplicaReport> findings)
     {
         static final Inquiry NONE = new Inquiry(0, 0, false, List.of());
 
@@ -62,7 +62,7 @@ record Recovery(Inquiry inquiry, Order order)
     {
         LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();
         long votes = MemberSet.EMPTY;
-        for (final Finding finding : inquiry.findings())
+        for (final ReplicaReport finding : inquiry.findings())
         {
             if (!isObsolete(finding.membership()))
             {
@@ -125,14 +125,14 @@ record Recovery(Inquiry inquiry, Order order)
     {
         final long certain = inquiry.findings().stream().mapToLong(finding -> finding.contents().certainSequence())
             .reduce(0, Math::max);
-        final Comparator<Finding> recency = Comparator
-            .comparing((Finding finding) -> finding.contents().lastSequence() >= certain)
+        final Comparator<ReplicaReport> recency = Comparator
+            .comparing((ReplicaReport finding) -> finding.contents().lastSequence() >= certain)
             .thenComparing(finding -> finding.membership().epoch() >= order.firstEpoch() && isPending(entry))
             .thenComparingLong(finding -> finding.contents().chainBallot())
             .thenComparingLong(finding -> finding.contents().lastSequence())
             .thenComparing(finding -> finding.state() == LogSurvivors.State.RUNNING);
         final List<LogSurvivors.Replica> replicas = new ArrayList<>(inquiry.findings().stream()
-            .sorted(recency.reversed().thenComparingInt(Finding::node)).map(Finding::replica).toList());
+            .sorted(recency.reversed().thenComparingInt(ReplicaReport::node)).map(ReplicaReport::replica).toList());
         final boolean hasMajority = hasMajority(entry);
         final long silent = hasMajority ? MemberSet.EMPTY : entry.actual().members() & ~inquiry.responders();
         for (int node = MemberSet.first(silent); node != MemberSet.NOBODY; node = MemberSet.next(silent, node))

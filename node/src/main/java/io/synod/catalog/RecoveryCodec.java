@@ -113,7 +113,7 @@ final class RecoveryCodec
             new Recovery.Order(in.readLong(), in.readByte(), in.readInt(), in.readUTF()));
     }
 
-    private static void writeFinding(final DataOutput out, final Finding finding) throws IOException
+    private static void writeFinding(final DataOutput out, final ReplicaReport finding) throws IOException
     {
         out.writeByte(finding.node());
         out.writeByte(STATES.indexOf(finding.state()));
@@ -125,7 +125,7 @@ final class RecoveryCodec
         out.writeUTF(finding.problem());
     }
 
-    private static Finding readFinding(final DataInput in) throws IOException
+    private static ReplicaReport readFinding(final DataInput in) throws IOException
     {
         final int node = CatalogCodec.readNode(in);
         final int state = in.readUnsignedByte();
@@ -133,7 +133,7 @@ final class RecoveryCodec
         {
             throw new IOException("unknown state of a replica");
         }
-        return new Finding(node, STATES.get(state), CatalogCodec.readMembership(in), in.readLong(),
+        return new ReplicaReport(node, STATES.get(state), CatalogCodec.readMembership(in), in.readLong(),
             new Salvage.Contents(in.readLong(), in.readLong(), in.readLong()), in.readUTF());
     }
 }

@@ -74,7 +74,7 @@ sealed interface Update
     }
 
     /** A node responds to an inquiry. */
-    record Respond(int id, long round, Finding finding) implements OfRecovery
+    record Respond(int id, long round, ReplicaReport finding) implements OfRecovery
     {
     }
 

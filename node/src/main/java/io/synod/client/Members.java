@@ -24,7 +24,7 @@ public final class Members
     public static final int NOBODY = -1;
 
     private final MemberLinks links;
-    private final SharedPace pace;
+    private final KeepAliveIntervals pace;
     private KnownMember[] members = {};
     private int[] memberIds = {};
     private final KnownMember[] memberOf = new KnownMember[Ballot.MAX_MEMBER_ID + 1];
@@ -44,7 +44,7 @@ public final class Members
     public Members(final MemberLinks links, final ClientTimes times)
     {
         this.links = links;
-        pace = new SharedPace(links, times);
+        pace = new KeepAliveIntervals(links, times);
         takeIds();
     }
 

@@ -15,7 +15,7 @@ public final class Diagnosis
     private final List<MemberAnswer> before;
     private final List<MemberAnswer> now;
     private final List<Symptom> symptoms = new ArrayList<>();
-    private final Roster roster;
+    private final ReportedMembers roster;
     private final MemberLists lists;
     private final Probes probes;
 
@@ -24,7 +24,7 @@ public final class Diagnosis
         this.probes = probes;
         this.before = before;
         this.now = now;
-        roster = new Roster(now);
+        roster = new ReportedMembers(now);
         lists = new MemberLists(now);
     }
 
@@ -58,7 +58,7 @@ public final class Diagnosis
         {
             if (now.get(i).status() != null)
             {
-                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusWords.decidedSequence(before), symptoms)
+                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusFormat.decidedSequence(before), symptoms)
                     .look();
             }
         }
@@ -114,8 +114,8 @@ public final class Diagnosis
                     "when they notice",
                 "if this persists, check the network between them"));
         }
-        final MemberAnswer then = StatusWords.leader(before);
-        final MemberAnswer leader = StatusWords.leader(now);
+        final MemberAnswer then = StatusFormat.leader(before);
+        final MemberAnswer leader = StatusFormat.leader(now);
         if (then != null && leader != null && then.status().leaderBallot != leader.status().leaderBallot)
         {
             symptoms.add(new Symptom(

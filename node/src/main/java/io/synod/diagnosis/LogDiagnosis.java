@@ -32,9 +32,9 @@ final class LogDiagnosis
         if (log.secondsUntilFull() < SOON_SECONDS)
         {
             symptoms.add(new Symptom(
-                "the disk of " + who + " will be full in " + StatusWords.duration(log.secondsUntilFull()),
-                StatusWords.bytes(log.freeBytes()) + " are free, and its log grows by " +
-                    StatusWords.bytes(log.growth()) + " per second; when the disk is full, it rejects new entries",
+                "the disk of " + who + " will be full in " + StatusFormat.duration(log.secondsUntilFull()),
+                StatusFormat.bytes(log.freeBytes()) + " are free, and its log grows by " +
+                    StatusFormat.bytes(log.growth()) + " per second; when the disk is full, it rejects new entries",
                 "free disk space; to have the log truncated, set retention.bytes or implement snapshots in the state " +
                     "machine"));
         }
@@ -62,10 +62,10 @@ final class LogDiagnosis
         final boolean isFilled = isLow && status.namedLogs.bytes() > log.journalBytes() + log.snapshotBytes();
         if (isFilled || (growth > 0 && seconds < SOON_SECONDS))
         {
-            final String found = "named logs take " + StatusWords.bytes(status.namedLogs.bytes()) + " on " + who +
-                (isFilled ? "" : ", and its disk will be full in " + StatusWords.duration(seconds));
+            final String found = "named logs take " + StatusFormat.bytes(status.namedLogs.bytes()) + " on " + who +
+                (isFilled ? "" : ", and its disk will be full in " + StatusFormat.duration(seconds));
             final String largest = status.placement.largest().stream()
-                .map(size -> StatusWords.nameOf(size) + " (" + StatusWords.bytes(size.bytes()) + ")")
+                .map(size -> StatusFormat.nameOf(size) + " (" + StatusFormat.bytes(size.bytes()) + ")")
                 .collect(Collectors.joining(", "));
             symptoms.add(new Symptom(found + (largest.isEmpty() ? "" : "; the largest: " + largest),
                 "all logs of a member share its disk, and its retention options apply only to the main log",

@@ -39,7 +39,7 @@ final class MemberDiagnosis
         for (final Alarm alarm : now.alarms)
         {
             final boolean isSaidByAnother = alarm.kind() == AlarmKind.UNKNOWN_SECRET ||
-                alarm.kind() == AlarmKind.LOW_ROOM && StatusWords.isDiskFull(now);
+                alarm.kind() == AlarmKind.LOW_ROOM && StatusFormat.isDiskFull(now);
             if (alarm.kind() != AlarmKind.ERRORS && !isSaidByAnother)
             {
                 final String blocker = alarm.kind() == AlarmKind.DISK_FULL ? truncationBlocker() : "";
@@ -72,8 +72,8 @@ final class MemberDiagnosis
     static Symptom symptom(final String who, final Alarm alarm, final long lag)
     {
         return new Symptom(
-            who + " " + alarm.kind().found() + ", for " + StatusWords.duration(alarm.ageMs() / 1000) + " now" +
-                (lag > 0 ? ", and is behind by " + StatusWords.number(lag) + " commands" : "") + ": " + alarm.cause(),
+            who + " " + alarm.kind().found() + ", for " + StatusFormat.duration(alarm.ageMs() / 1000) + " now" +
+                (lag > 0 ? ", and is behind by " + StatusFormat.number(lag) + " commands" : "") + ": " + alarm.cause(),
             alarm.kind().meaning(),
             alarm.kind().remedy());
     }
@@ -101,7 +101,7 @@ final class MemberDiagnosis
         if (hasStalled)
         {
             symptoms.add(new Symptom(
-                "the disk of " + who + " is stalled: " + StatusWords.bytes(now.tailPosition - now.durablePosition) +
+                "the disk of " + who + " is stalled: " + StatusFormat.bytes(now.tailPosition - now.durablePosition) +
                     " are written but not synced",
                 "it acknowledges nothing until the disk responds; a leader steps down after timing.diskStallLimit",
                 "check the disk for errors, and for load from other processes"));
@@ -124,8 +124,8 @@ final class MemberDiagnosis
         }
         final long moved = before == null ? 0 : now.decidedSequence - before.decidedSequence;
         symptoms.add(new Symptom(
-            who + " is behind by " + StatusWords.number(lag) + " commands, and " +
-                (moved > 0 ? "has caught up by " + StatusWords.number(moved) + " during this check" : "is making no " +
+            who + " is behind by " + StatusFormat.number(lag) + " commands, and " +
+                (moved > 0 ? "has caught up by " + StatusFormat.number(moved) + " during this check" : "is making no " +
                 "progress"),
             "it is slower than the others, or has just started; its subscribers receive commands late, but the other " +
                 "members do not wait for it",

@@ -47,7 +47,7 @@ public final class NamedLogsView
             {
                 byMember.put(answer.address().memberId(), answer.status().namedLogs);
                 answer.status().placement.largest()
-                    .forEach(size -> sizes.merge(StatusWords.nameOf(size), size.bytes(), Math::max));
+                    .forEach(size -> sizes.merge(StatusFormat.nameOf(size), size.bytes(), Math::max));
             }
             else if (answer.status() != null)
             {
@@ -68,9 +68,9 @@ public final class NamedLogsView
         final int logs = greatest(NamedLogsStatus::logs);
         final int moving = greatest(NamedLogsStatus::moving);
         final int troubled = troubled();
-        return StatusWords.number(logs) + (logs == 1 ? " log" : " logs") +
-            (moving == 0 ? "" : ", " + StatusWords.number(moving) + " being created or moved") +
-            (troubled == 0 ? "" : ", " + StatusWords.number(troubled) + (troubled == 1 ? " needs" : " need") +
+        return StatusFormat.number(logs) + (logs == 1 ? " log" : " logs") +
+            (moving == 0 ? "" : ", " + StatusFormat.number(moving) + " being created or moved") +
+            (troubled == 0 ? "" : ", " + StatusFormat.number(troubled) + (troubled == 1 ? " needs" : " need") +
             " attention");
     }
 
@@ -89,9 +89,9 @@ public final class NamedLogsView
     public StateTable members()
     {
         final List<List<String>> rows = new ArrayList<>();
-        byMember.forEach((id, status) -> rows.add(List.of(id.toString(), StatusWords.number(status.replicas()),
-            StatusWords.number(status.leaders()), StatusWords.number(status.commands()),
-            StatusWords.number(status.subscriptions()), StatusWords.bytes(status.bytes()))));
+        byMember.forEach((id, status) -> rows.add(List.of(id.toString(), StatusFormat.number(status.replicas()),
+            StatusFormat.number(status.leaders()), StatusFormat.number(status.commands()),
+            StatusFormat.number(status.subscriptions()), StatusFormat.bytes(status.bytes()))));
         return new StateTable("Named logs",
             List.of("member", "replicas", "leaders", "commands", "subscribers", "files"), rows, totals());
     }
@@ -104,11 +104,11 @@ public final class NamedLogsView
             trouble.note.text())).toList();
         final List<List<String>> largest = sizes.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed()).limit(LARGEST)
-            .map(size -> List.of(size.getKey(), StatusWords.bytes(size.getValue()))).toList();
+            .map(size -> List.of(size.getKey(), StatusFormat.bytes(size.getValue()))).toList();
         final int more = troubled() - troubles.size();
         return Stream.of(
             new StateTable("Logs that need attention", List.of("log", "problem", "seen by", "cause"), troubles,
-                more > 0 ? "and " + StatusWords.number(more) + " more" : ""),
+                more > 0 ? "and " + StatusFormat.number(more) + " more" : ""),
             new StateTable("Largest on one member", List.of("name", "files"), largest, ""),
             new StateTable("Stopped consumers", List.of("log", "reader", "partitions"),
                 readers(LogNote.Kind.READER_STOPPED), ""),
@@ -123,7 +123,7 @@ public final class NamedLogsView
             .filter(note -> List.of(kinds).contains(note.kind()))
             .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).limit(LISTED)
             .map(note -> List.of(note.log(), note.text(),
-                note.kind() == LogNote.Kind.UNKNOWN_LAG ? "unknown" : StatusWords.number(note.value()))).toList();
+                note.kind() == LogNote.Kind.UNKNOWN_LAG ? "unknown" : StatusFormat.number(note.value()))).toList();
     }
 
     private List<Trouble> troubles()
@@ -145,7 +145,7 @@ public final class NamedLogsView
     {
         if (isEnabled() && without != MemberSet.EMPTY)
         {
-            symptoms.add(new Symptom("namedLogs is off on " + StatusWords.members(without) + ", but on elsewhere",
+            symptoms.add(new Symptom("namedLogs is off on " + StatusFormat.members(without) + ", but on elsewhere",
                 "named logs are first available when all members have the option; a member without it serves none",
                 "restart these members with namedLogs=true"));
         }
@@ -156,7 +156,7 @@ public final class NamedLogsView
             kind == LogNote.Kind.NO_MAJORITY && clusterLacksMajority ? Wording.NO_CATALOG : Wording.of(kind), same)));
         if (troubled() > troubles.size())
         {
-            symptoms.add(new Symptom("in all, " + StatusWords.number(troubled()) + " named logs need attention",
+            symptoms.add(new Symptom("in all, " + StatusFormat.number(troubled()) + " named logs need attention",
                 "each member lists only its first " + LISTED + ", and only those that the credentials may use",
                 "fix the problems above and run this again; /metrics/logs on a member lists all of its logs"));
         }
@@ -166,7 +166,7 @@ public final class NamedLogsView
     {
         final Trouble first = same.get(0);
         return new Symptom(
-            "log " + first.note.log() + ": " + wording.brief + ", seen by " + StatusWords.members(first.members) +
+            "log " + first.note.log() + ": " + wording.brief + ", seen by " + StatusFormat.members(first.members) +
                 (first.note.text().isEmpty() ? "" : ": " + first.note.text()) + (same.size() == 1 ? "" : same.stream()
                 .skip(1).limit(LISTED).map(next -> next.note.log()).collect(Collectors.joining(", ", "; also ", ""))),
             wording.means, wording.remedy, "a named log: " + wording.brief);

@@ -22,7 +22,7 @@ record PathDiagnosis(List<MemberAnswer> before, List<MemberAnswer> now, List<Sym
             for (final LinkStatus link : status == null ? List.<LinkStatus>of() : status.links)
             {
                 lookAtMtu(memberId, link);
-                lookAtLoss(memberId, LinkWords.linkTo(before.get(i).status(), link.peerId()), link);
+                lookAtLoss(memberId, LinkFormat.linkTo(before.get(i).status(), link.peerId()), link);
             }
         }
     }
@@ -47,13 +47,13 @@ record PathDiagnosis(List<MemberAnswer> before, List<MemberAnswer> now, List<Sym
         final long percent = sent < MIN_SAMPLE_BYTES ? 0 : 100 * (link.resentBytes() - earlier.resentBytes()) / sent;
         if (percent >= HEAVY_LOSS_PERCENT)
         {
-            final int limit = LinkWords.receiveBufferLimit(now, link.peerId());
+            final int limit = LinkFormat.receiveBufferLimit(now, link.peerId());
             symptoms.add(new Symptom(
                 percent + " % of the bytes from member " + memberId + " to member " + link.peerId() +
                     " are retransmissions",
                 "the link loses datagrams, so throughput is low and commands are delayed; its round trip is " +
-                    LinkWords.roundTrip(link),
-                (limit == 0 ? "" : LinkWords.bufferAdvice(link.peerId(), limit) + "; ") +
+                    LinkFormat.roundTrip(link),
+                (limit == 0 ? "" : LinkFormat.bufferAdvice(link.peerId(), limit) + "; ") +
                     "check the network between them, and whether member " + link.peerId() + " is short of CPU"));
         }
     }

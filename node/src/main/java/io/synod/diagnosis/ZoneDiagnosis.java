@@ -60,7 +60,7 @@ public final class ZoneDiagnosis
             status.placement.zones().keySet().stream().reduce(status.voters, MemberSet::without, (a, b) -> a & b);
         if (unzoned != MemberSet.EMPTY)
         {
-            symptoms.add(new Symptom("no zone is set on " + StatusWords.members(unzoned) + ", but elsewhere",
+            symptoms.add(new Symptom("no zone is set on " + StatusFormat.members(unzoned) + ", but elsewhere",
                 "a member without a zone is assumed to fail alone, so logs may not survive the loss of its real zone",
                 "set the options zone and namedLogs=true on every member, and restart the members one at a time"));
         }
@@ -70,7 +70,7 @@ public final class ZoneDiagnosis
 
     private static Symptom symptom(final ZoneRisk risk, final String layout)
     {
-        final String count = risk.logs() == 1 ? "1 log does" : StatusWords.number(risk.logs()) + " logs do";
+        final String count = risk.logs() == 1 ? "1 log does" : StatusFormat.number(risk.logs()) + " logs do";
         final String found = count + " not survive the loss of one zone, such as " + risk.zone() + ", because " +
             switch (risk.cause())
             {
@@ -80,7 +80,7 @@ public final class ZoneDiagnosis
             };
         final int more = risk.logs() - risk.examples().size();
         final String names = risk.examples().isEmpty() ? "" :
-            ": " + String.join(", ", risk.examples()) + (more > 0 ? " and " + StatusWords.number(more) + " more" : "");
+            ": " + String.join(", ", risk.examples()) + (more > 0 ? " and " + StatusFormat.number(more) + " more" : "");
         return new Symptom(found + names, MEANS, remedy(risk.cause()), found);
     }
 

@@ -4,7 +4,7 @@
  * and the status page.
  *
  * <pre>
- *   ClusterLook ---&gt; Diagnosis ---&gt; Roster   MemberLists   LinkDiagnosis   MemberDiagnosis   LogDiagnosis
+ *   ClusterSample ---&gt; Diagnosis ---&gt; ReportedMembers  MemberLists  LinkDiagnosis  MemberDiagnosis  LogDiagnosis
  *                        |       NamedLogsView   ZoneDiagnosis
  *                        \---&gt; Probes: plain datagrams to the members that do not answer
  * </pre>

@@ -9,7 +9,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /** A subscription whose blocking poll sleeps until it is woken. It is not in use while it sleeps. */
-public abstract class WaitingSubscription extends UsedHandle implements Subscription
+public abstract class WaitingSubscription extends ExclusiveHandle implements Subscription
 {
     /**
      * Waits until a poll may have something to report: a command, a failure, or that the subscription is closed. Also

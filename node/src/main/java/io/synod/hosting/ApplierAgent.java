@@ -16,9 +16,9 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.feed.EntryReader;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
-import io.synod.machine.DigestJudge;
-import io.synod.machine.KeptReplies;
+import io.synod.machine.DivergenceDetector;
 import io.synod.machine.MachineQuery;
+import io.synod.machine.ReplyCache;
 import io.synod.machine.SkipList;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.StateDigests;
@@ -39,7 +39,7 @@ public final class ApplierAgent implements Agent
     private final ReplicatedStateMachine machine;
     private final Applier applier;
     private final DigestHistory history;
-    private final DigestJudge judge;
+    private final DivergenceDetector judge;
     private final ApplierMailbox mailbox;
     private final ApplierOutbox outbox;
     private final NanoClock clock;
@@ -51,7 +51,7 @@ public final class ApplierAgent implements Agent
     private final long[] window = new long[WINDOW];
     private final StateDigests.Digests windowDigests = index -> window[index];
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[DigestMessage.MAX_LENGTH]);
-    private final KeptReplies answers;
+    private final ReplyCache answers;
     private final MessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
     /** Held by the thread that uses the machine. */
@@ -95,8 +95,8 @@ public final class ApplierAgent implements Agent
         this.onApplied = onApplied;
         this.divergences = divergences;
         history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
-        judge = new DigestJudge(history, mailbox.inbox().memberCount());
-        answers = new KeptReplies(answersPerSession);
+        judge = new DivergenceDetector(history, mailbox.inbox().memberCount());
+        answers = new ReplyCache(answersPerSession);
         applier = new Applier(reader, machine, outbox, history, skips, answers);
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots = new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox::report);
@@ -288,7 +288,7 @@ public final class ApplierAgent implements Agent
     {
         judge.memberCount(mailbox.inbox().memberCount());
         final long sequence = judge.judge();
-        if (sequence != DigestJudge.NONE)
+        if (sequence != DivergenceDetector.NONE)
         {
             throw divergences.report(memberId, sequence, "this member is stopped: a majority has another state. " +
                 "First check that it hosts the same state machines as the others");

@@ -33,7 +33,7 @@ public final class ApplierMailbox
     private final ApplierOutbox outbox;
     private final Consumer<Throwable> reports;
     private final MachineSnapshotMailbox snapshots;
-    private final ShownTables tables = new ShownTables();
+    private final StatusTables tables = new StatusTables();
     /** Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
     private final GuardedLimit limit = new GuardedLimit(this::report);
@@ -112,7 +112,7 @@ public final class ApplierMailbox
     }
 
     /** The state machine's tables for the status page. */
-    public ShownTables tables()
+    public StatusTables tables()
     {
         return tables;
     }

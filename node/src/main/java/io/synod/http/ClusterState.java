@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.synod.StateTable;
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.MemberAnswer;
 import io.synod.diagnosis.NamedLogsView;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.process.LeaderChange;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
@@ -52,13 +52,13 @@ final class ClusterState
 
     ClusterState add(final ClusterView view)
     {
-        final ClusterLook look = view.look();
+        final ClusterSample look = view.look();
         if (look != null)
         {
-            final MemberAnswer leader = StatusWords.leader(look.now());
+            final MemberAnswer leader = StatusFormat.leader(look.now());
             state.put("ageMs", System.currentTimeMillis() - look.timeMs());
             state.put("leader", leader == null ? null : leader.address().memberId());
-            state.put("backup", StatusWords.lastBackup(look.now()));
+            state.put("backup", StatusFormat.lastBackup(look.now()));
             final NamedLogsView named = new NamedLogsView(look.now());
             final boolean isShown = names == PageAccess.Names.SHOWN;
             state.put("namedLogs", !named.isEnabled() ? List.of() : toJson(
@@ -69,7 +69,7 @@ final class ClusterState
             final List<Object> members = new ArrayList<>();
             for (int i = 0; i < look.now().size(); i++)
             {
-                members.add(member(look.now().get(i), look.pace(i), StatusWords.decidedSequence(look.now())));
+                members.add(member(look.now().get(i), look.pace(i), StatusFormat.decidedSequence(look.now())));
             }
             state.put("members", members);
         }
@@ -96,12 +96,12 @@ final class ClusterState
         subscription.put("name", names == PageAccess.Names.SHOWN ? lag.name() : null);
         subscription.put("next", lag.nextSequence());
         subscription.put("lag", lag.commands());
-        subscription.put("saved", StatusWords.duration(Math.max(0, lag.savedAgo().toSeconds())) + " ago");
+        subscription.put("saved", StatusFormat.duration(Math.max(0, lag.savedAgo().toSeconds())) + " ago");
         return subscription;
     }
 
     private static Map<String, Object> member(
-        final MemberAnswer answer, final ClusterLook.Pace pace, final long decided)
+        final MemberAnswer answer, final ClusterSample.Pace pace, final long decided)
     {
         final Map<String, Object> member = new LinkedHashMap<>();
         final MemberStatus status = answer.status();
@@ -113,8 +113,8 @@ final class ClusterState
             member.put("why", "not responding");
             return member;
         }
-        member.put("role", StatusWords.role(answer));
-        member.put("release", StatusWords.release(status));
+        member.put("role", StatusFormat.role(answer));
+        member.put("release", StatusFormat.release(status));
         member.put("decided", status.decidedSequence);
         member.put("lag", decided - status.decidedSequence);
         member.put("commandsPerSecond", pace.commandsPerSecond());
@@ -126,12 +126,12 @@ final class ClusterState
         final LogStatus log = status.log;
         if (log != null)
         {
-            member.put("files", StatusWords.bytes(log.journalBytes() + log.snapshotBytes()));
-            member.put("disk", StatusWords.isDiskFull(status) ? "full" : log.freeBytes() == LogStatus.UNKNOWN ? "" :
-                StatusWords.bytes(log.freeBytes()) + " free" + (log.secondsUntilFull() == LogStatus.NEVER ? "" :
-                    ", full in " + StatusWords.duration(log.secondsUntilFull())));
+            member.put("files", StatusFormat.bytes(log.journalBytes() + log.snapshotBytes()));
+            member.put("disk", StatusFormat.isDiskFull(status) ? "full" : log.freeBytes() == LogStatus.UNKNOWN ? "" :
+                StatusFormat.bytes(log.freeBytes()) + " free" + (log.secondsUntilFull() == LogStatus.NEVER ? "" :
+                    ", full in " + StatusFormat.duration(log.secondsUntilFull())));
             member.put("snapshot", log.snapshotSlot() == 0 ? "none" :
-                StatusWords.duration(log.snapshotAgeMs() / 1000) + " ago");
+                StatusFormat.duration(log.snapshotAgeMs() / 1000) + " ago");
         }
         return member;
     }

@@ -4,7 +4,7 @@ package io.synod.http;
 import java.time.Duration;
 import java.util.List;
 
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.ClusterSample;
 
 /**
  * What a member has last found out about the whole cluster.
@@ -13,7 +13,7 @@ import io.synod.diagnosis.ClusterLook;
  * @param subscriptions the named ones; null if no leader has listed them.
  * @param problem       why the members cannot be polled; null if they can.
  */
-public record ClusterView(ClusterLook look, List<Lag> subscriptions, String problem)
+public record ClusterView(ClusterSample look, List<Lag> subscriptions, String problem)
 {
     /** Nothing is known yet. */
     public static final ClusterView EMPTY = new ClusterView(null, null, null);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.member.config.LogLevel;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
@@ -225,7 +225,7 @@ public final class MemberPages implements AutoCloseable
         final MemberMetrics metrics = shown.member().metrics();
         if (!shown.takesPart())
         {
-            return "the member is waiting for " + StatusWords.members(shown.membersNotMet());
+            return "the member is waiting for " + StatusFormat.members(shown.membersNotMet());
         }
         if (shown.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
@@ -253,7 +253,7 @@ public final class MemberPages implements AutoCloseable
         }
         final long awaited = metrics.get(Metric.AWAITED_LINKS);
         return awaited == MemberSet.EMPTY ? null :
-            "the member has no two-way link to " + StatusWords.members(awaited) + " yet" + RISK;
+            "the member has no two-way link to " + StatusFormat.members(awaited) + " yet" + RISK;
     }
 
     @Override

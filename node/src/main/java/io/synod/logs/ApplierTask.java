@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 
 import org.agrona.concurrent.Agent;
 
-import io.synod.member.storage.CallWatch;
 import io.synod.member.storage.RevocableReader;
+import io.synod.member.storage.StuckCallDetector;
 
 /**
  * Runs the applier of one log, whose state machine may never return. While the task is <i>detached</i>, the scheduler
@@ -19,7 +19,7 @@ final class ApplierTask extends AgentTask
     private final AtomicBoolean isAbandoned;
     private volatile RevocableReader reader;
     /** Null unless the task is detached. */
-    private volatile CallWatch detached;
+    private volatile StuckCallDetector detached;
     private volatile long stepsAlone;
     /** When the watchdog first saw the detached task stopping. This and the next field are guarded by its threads. */
     private long stoppingNs;
@@ -89,7 +89,7 @@ final class ApplierTask extends AgentTask
 
     void detach(final Thread thread, final long nowNs)
     {
-        detached = new CallWatch(thread, "the state machine", reports, nowNs);
+        detached = new StuckCallDetector(thread, "the state machine", reports, nowNs);
     }
 
     /** Does a step of a detached task. Returns false if it had no work, or must stop. */
@@ -128,7 +128,8 @@ final class ApplierTask extends AgentTask
             isSeenStopping = isStopping();
             stoppingNs = nowNs;
         }
-        if (isSeenStopping && (detached.isStuck() || nowNs - stoppingNs >= CallWatch.STUCK_NS) && reader.tryRevoke())
+        if (isSeenStopping && (detached.isStuck() || nowNs - stoppingNs >= StuckCallDetector.STUCK_NS) &&
+            reader.tryRevoke())
         {
             isAbandoned.set(true);
             thread.interrupt();
@@ -144,7 +145,7 @@ final class ApplierTask extends AgentTask
     /** Null unless the state machine is stuck. For any thread. */
     String stall()
     {
-        final CallWatch watch = detached;
+        final StuckCallDetector watch = detached;
         return watch == null ? null : watch.stall();
     }
 }

@@ -22,7 +22,7 @@ import io.synod.journal.DiskStorage;
 import io.synod.journal.SharedDescriptors;
 import io.synod.journal.StorageFault;
 import io.synod.journal.WriteAhead;
-import io.synod.member.membership.SealedText;
+import io.synod.member.membership.ChecksummedText;
 
 /**
  * The directories {@code logs/<id>} of a node. Each holds what a member's directory holds, and the file {@code plan}:
@@ -122,7 +122,7 @@ public final class LogDirectories
     {
         final Path path = of(id).resolve(PLAN);
         final List<String> lines = Files.readAllLines(path, StandardCharsets.ISO_8859_1);
-        if (lines.size() != LINES || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines) ||
+        if (lines.size() != LINES || !HEAD.equals(lines.get(0)) || !ChecksummedText.isSealed(lines) ||
             !lines.get(1).equals("id " + id))
         {
             throw new StorageFault(path.toString(), "is damaged, belongs to another log, or is from a newer release.");
@@ -141,7 +141,7 @@ public final class LogDirectories
     {
         final Path path = of(plan.id()).resolve(PLAN);
         final List<String> old = Files.exists(path) ? Files.readAllLines(path, StandardCharsets.ISO_8859_1) : List.of();
-        if (SealedText.isSealed(old) && !HEAD.equals(old.get(0)))
+        if (ChecksummedText.isSealed(old) && !HEAD.equals(old.get(0)))
         {
             throw new StorageFault(path.toString(), "was written by a newer release. Use that release.");
         }
@@ -151,7 +151,7 @@ public final class LogDirectories
     private static void write(final LogPlan plan, final Path directory) throws IOException
     {
         DiskStorage.makeDirectory(directory);
-        SealedText.store(directory, PLAN, new StringBuilder(HEAD)
+        ChecksummedText.store(directory, PLAN, new StringBuilder(HEAD)
             .append("\nid ").append(plan.id())
             .append("\nname ").append(plan.name())
             .append("\nfounders ").append(Long.toHexString(plan.founders()))

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 import org.agrona.LangUtil;
 
-import io.synod.member.storage.CallWatch;
+import io.synod.member.storage.StuckCallDetector;
 import io.synod.transport.aeron.Daemon;
 
 /** One replica's view of the node's thread for background work. It reports the tasks that throw or do not return. */
@@ -24,7 +24,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
     private final ScheduledExecutorService shared;
     private final Consumer<Throwable> reports;
     /** Null unless a task is running. */
-    private volatile CallWatch running;
+    private volatile StuckCallDetector running;
 
     ReplicaExecutor(final ScheduledExecutorService shared, final Consumer<Throwable> reports)
     {
@@ -46,7 +46,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
     /** Null unless a task is stuck. For any thread. */
     String stall(final long nowNs)
     {
-        final CallWatch watch = running;
+        final StuckCallDetector watch = running;
         if (watch == null)
         {
             return null;
@@ -57,8 +57,8 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
 
     private <T> T call(final Callable<T> task)
     {
-        final CallWatch outer = running;
-        running = new CallWatch(Thread.currentThread(),
+        final StuckCallDetector outer = running;
+        running = new StuckCallDetector(Thread.currentThread(),
             "a background task, which delays the background tasks of all logs,", reports, System.nanoTime());
         try
         {

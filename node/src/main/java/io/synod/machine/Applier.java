@@ -34,7 +34,7 @@ public final class Applier
     private final ReplySink results;
     private final DigestHistory digests;
     private final SkipList skips;
-    private final KeptReplies answers;
+    private final ReplyCache answers;
     private final ReplicatedTimers timers = new ReplicatedTimers();
     private final Entry entry = new Entry();
     private final BatchCursor batch = new BatchCursor();
@@ -72,7 +72,7 @@ public final class Applier
         final ReplySink results,
         final DigestHistory digests,
         final SkipList skips,
-        final KeptReplies answers)
+        final ReplyCache answers)
     {
         this.reader = reader;
         this.machine = machine;

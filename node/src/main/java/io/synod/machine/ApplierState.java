@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param machineDigest  the machine's digest after the last command that it applied.
  * @param skippedDigest  the digest of all skipped commands and timers.
  * @param timers         from {@link ReplicatedTimers#copy}.
- * @param answers        from {@link KeptReplies#copy}; empty for none.
+ * @param answers        from {@link ReplyCache#copy}; empty for none.
  */
 record ApplierState(
     long appliedThrough,
@@ -41,7 +41,7 @@ record ApplierState(
     void write(final DataOutputStream out) throws IOException
     {
         out.writeInt(FORMAT);
-        out.writeInt(KeptReplies.hasLongReply(answers) ? VERSION : VERSION_WITH_SHORT_REPLIES);
+        out.writeInt(ReplyCache.hasLongReply(answers) ? VERSION : VERSION_WITH_SHORT_REPLIES);
         out.writeLong(appliedThrough);
         out.writeLong(lastSequence);
         out.writeLong(timeNs);
@@ -100,6 +100,6 @@ record ApplierState(
             timers.addLong(in.readLong());
         }
         return new ApplierState(appliedThrough, lastSequence, timeNs, machineDigest, skippedDigest, timers,
-            version == 1 ? new UnsafeBuffer(new byte[0]) : KeptReplies.read(in));
+            version == 1 ? new UnsafeBuffer(new byte[0]) : ReplyCache.read(in));
     }
 }

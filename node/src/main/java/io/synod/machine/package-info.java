@@ -4,7 +4,7 @@
  * replicated time, takes and restores its snapshots, and compares its digests with other members'.
  *
  * <pre>
- *   Applier ---&gt; ReplicatedStateMachine        DigestHistory &lt;--- DigestJudge &lt;--- peers' digests
+ *   Applier ---&gt; ReplicatedStateMachine        DigestHistory &lt;--- DivergenceDetector &lt;--- peers' digests
  *       \---&gt; ReplicatedTimers, DigestHistory
  *       \---&gt; MachineState ---&gt; ReplicatedStateMachine.Snapshot
  * </pre>

@@ -18,7 +18,7 @@ import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.storage.OpenFiles;
 import io.synod.retention.DiskGrowth;
-import io.synod.retention.LowWater;
+import io.synod.retention.LowDiskDetector;
 import io.synod.retention.RetentionConfig;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.AlarmKind;
@@ -58,7 +58,7 @@ final class DiskReport
     private final MemberMetrics metrics;
     private final DiskGrowth growth = new DiskGrowth();
     private final OpenDirectory journal;
-    private final LowWater lowWater;
+    private final LowDiskDetector lowWater;
     private long measuredNs;
     private long restNs = Long.MIN_VALUE;
     private long measuredState;
@@ -69,7 +69,7 @@ final class DiskReport
         final SnapshotStore store,
         final Supplier<RetentionConfig> kept,
         final JournalReader reader,
-        final LowWater lowWater,
+        final LowDiskDetector lowWater,
         final boolean hasMachine,
         final MemberMetrics metrics)
     {

@@ -15,7 +15,7 @@ import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.retention.BackupSender;
-import io.synod.retention.SnapshotCourier;
+import io.synod.retention.SnapshotTransfer;
 
 /**
  * Sends commands to subscribers, backups to clients and snapshots to peers, and measures disk usage. It has a dedicated
@@ -29,7 +29,7 @@ final class FeederAgent implements Agent
     private final FeedTable feeds;
     private final AeronResponseLinks links;
     private final MemberMetrics metrics;
-    private final SnapshotCourier courier;
+    private final SnapshotTransfer courier;
     private final DiskReport disk;
     private final BackupSender backups;
     private final NanoClock clock;
@@ -39,7 +39,7 @@ final class FeederAgent implements Agent
         final EntryReader reader,
         final AeronResponseLinks links,
         final MemberMetrics metrics,
-        final SnapshotCourier courier,
+        final SnapshotTransfer courier,
         final DiskReport disk,
         final BackupSender backups,
         final NanoClock clock,

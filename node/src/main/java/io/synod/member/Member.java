@@ -35,13 +35,13 @@ import io.synod.member.clients.MemberWiring;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
-import io.synod.member.membership.Beginning;
+import io.synod.member.membership.BootstrapSenders;
 import io.synod.member.membership.FirstStart;
 import io.synod.member.membership.Formation;
 import io.synod.member.membership.Joining;
 import io.synod.member.membership.MembersFile;
 import io.synod.member.membership.MembershipFile;
-import io.synod.member.membership.StrangerMessages;
+import io.synod.member.membership.StartupPhase;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.storage.JournalEntries;
@@ -51,10 +51,10 @@ import io.synod.member.storage.RevocableReader;
 import io.synod.member.storage.SyncerAgent;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
-import io.synod.retention.LowWater;
+import io.synod.retention.LowDiskDetector;
 import io.synod.retention.SizeCap;
 import io.synod.transport.AdmissionSender;
-import io.synod.transport.GreetingEncoder;
+import io.synod.transport.HelloWriter;
 import io.synod.transport.aeron.Sleeper;
 
 /**
@@ -147,15 +147,15 @@ public final class Member implements AutoCloseable
         use(config.live());
         final long ownDigest = journal.incarnation().digest();
         final RestoreMark restored = RestoreMark.read(config.directory());
-        final GreetingEncoder greetings = new GreetingEncoder(config.peerIdentity(), ownDigest, wiring.peers());
+        final HelloWriter greetings = new HelloWriter(config.peerIdentity(), ownDigest, wiring.peers());
         final Formation.HelloSender hellos =
             (to, wantsAnswer, digests) -> greetings.sendHello(to, wantsAnswer, restored.origin(), digests);
         final AdmissionSender admissions = new AdmissionSender(config.peerIdentity(), ownDigest, wiring.peers());
         return new MemberDuty(this, beginning(ownDigest, restored, hellos, admissions),
-            new StrangerMessages(hellos, admissions), mailbox);
+            new BootstrapSenders(hellos, admissions), mailbox);
     }
 
-    private Beginning beginning(
+    private StartupPhase beginning(
         final long ownDigest,
         final RestoreMark restored,
         final Formation.HelloSender hellos,
@@ -223,7 +223,7 @@ public final class Member implements AutoCloseable
 
     private DiskReport newDiskReport(final boolean hostsMachine, final JournalReader feeders)
     {
-        final LowWater lowWater = new LowWater(journal.segmentLength(), snapshots.diskBytes());
+        final LowDiskDetector lowWater = new LowDiskDetector(journal.segmentLength(), snapshots.diskBytes());
         return new DiskReport(config, snapshots.store,
             () -> SizeCap.forecast(options.retention(), options.maxBytes()), feeders, lowWater, hostsMachine, metrics);
     }

@@ -10,9 +10,9 @@ import io.synod.hosting.ApplierMailbox;
 import io.synod.member.clients.Audit;
 import io.synod.member.config.LogLevel;
 import io.synod.member.config.MemberConfig;
-import io.synod.member.membership.Beginning;
-import io.synod.member.membership.StrangerMessages;
-import io.synod.member.storage.IdleForces;
+import io.synod.member.membership.BootstrapSenders;
+import io.synod.member.membership.StartupPhase;
+import io.synod.member.storage.InlineSync;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.role.StandingLinks;
@@ -20,10 +20,10 @@ import io.synod.runtime.FlightEvents;
 import io.synod.transport.AdmissionAdapter;
 import io.synod.transport.Admissions;
 import io.synod.transport.DigestAdapter;
-import io.synod.transport.GreetingAdapter;
-import io.synod.transport.Greetings;
-import io.synod.transport.NeighbourCheck;
+import io.synod.transport.HelloAdapter;
+import io.synod.transport.HelloInbox;
 import io.synod.transport.PeerAdapter;
+import io.synod.transport.RunningClusterCheck;
 import io.synod.transport.SnapshotAdapter;
 
 /**
@@ -37,13 +37,13 @@ public final class MemberDuty
 
     private final Member member;
     private final MemberConfig config;
-    private final Beginning beginning;
-    private final StrangerMessages strangers;
+    private final StartupPhase beginning;
+    private final BootstrapSenders strangers;
     private final AdmissionAdapter admissions;
     private final ApplierMailbox mailbox;
-    private final GreetingAdapter greetings;
-    private final NeighbourCheck neighbours;
-    private final IdleForces forces;
+    private final HelloAdapter greetings;
+    private final RunningClusterCheck neighbours;
+    private final InlineSync forces;
     private final CountDownLatch takingPart = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
     private volatile boolean isLeaving;
@@ -61,8 +61,8 @@ public final class MemberDuty
 
     MemberDuty(
         final Member member,
-        final Beginning beginning,
-        final StrangerMessages strangers,
+        final StartupPhase beginning,
+        final BootstrapSenders strangers,
         final ApplierMailbox mailbox)
     {
         this.member = member;
@@ -75,11 +75,11 @@ public final class MemberDuty
             member.metrics.forceTimes().add(ns, 1);
             FlightEvents.forced(ns);
         });
-        forces = new IdleForces(member.journal.syncer()::tryForce, member.syncer()::wake, SystemNanoClock.INSTANCE);
+        forces = new InlineSync(member.journal.syncer()::tryForce, member.syncer()::wake, SystemNanoClock.INSTANCE);
         membersNotMet = MemberSet.without(config.members().members(), config.memberId());
         isFirstStart = !beginning.isFormed();
-        neighbours = new NeighbourCheck(config.peerIdentity());
-        greetings = new GreetingAdapter(config.peerIdentity(), ANYBODY,
+        neighbours = new RunningClusterCheck(config.peerIdentity());
+        greetings = new HelloAdapter(config.peerIdentity(), ANYBODY,
             (from, digest, wantsAnswer, origin, known) ->
                 greeted().onHello(from, digest, wantsAnswer, origin, known));
         admissions = new AdmissionAdapter(config.peerIdentity(), new AdmissionsNow());
@@ -180,7 +180,7 @@ public final class MemberDuty
         return 0;
     }
 
-    private Greetings greeted()
+    private HelloInbox greeted()
     {
         return state == null ? beginning : state.membership;
     }
@@ -189,7 +189,7 @@ public final class MemberDuty
     public void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final int templateId = PeerAdapter.templateId(buffer, offset, length);
-        if (templateId == GreetingAdapter.TEMPLATE_ID)
+        if (templateId == HelloAdapter.TEMPLATE_ID)
         {
             greetings.onFrame(buffer, offset, length);
         }

@@ -20,13 +20,13 @@ import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
+import io.synod.member.membership.BootstrapSenders;
 import io.synod.member.membership.KnownMembers;
 import io.synod.member.membership.MembershipManager;
-import io.synod.member.membership.StrangerMessages;
+import io.synod.member.metrics.DecisionLatencies;
 import io.synod.member.metrics.LogReport;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
-import io.synod.member.metrics.RoundTimes;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
 import io.synod.protocol.Ballot;
@@ -37,7 +37,7 @@ import io.synod.protocol.Role;
 import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
-import io.synod.retention.LogKeeper;
+import io.synod.retention.RetentionManager;
 import io.synod.role.StandingLinks;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
@@ -76,14 +76,14 @@ final class ReplicaState
     private final ApplierMailbox mailbox;
     private final GuardedLimit limit;
     private final Sleeper feeder;
-    private final LogKeeper keeper;
+    private final RetentionManager keeper;
     private final AtomicLong released;
     private final AtomicBoolean isUpgraded;
     private final LogReport logReport;
     private final SnapshotAdapter snapshotAdapter;
     private final AeronResponseLinks links;
     private final Supplier<LiveOptions> changedOptions;
-    private final RoundTimes times;
+    private final DecisionLatencies times;
     private final CaughtUp caughtUp;
     private final IntToLongFunction ackedThrough;
     private long durablePosition;
@@ -95,7 +95,7 @@ final class ReplicaState
 
     /** Replays the journal. {@code begun} is the starting membership; the mailbox is null without a state machine. */
     ReplicaState(
-        final Member member, final KnownMembers begun, final StrangerMessages strangers, final ApplierMailbox mailbox)
+        final Member member, final KnownMembers begun, final BootstrapSenders strangers, final ApplierMailbox mailbox)
     {
         final MemberSnapshots snapshots = member.snapshots;
         final FrameSink peers = member.wiring.peers();
@@ -116,7 +116,7 @@ final class ReplicaState
         view = replica.view();
         ackedThrough = view::ackedThroughOf;
         final int windowSlots = config.replica().limits().windowSlots();
-        times = new RoundTimes(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
+        times = new DecisionLatencies(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
         peerAdapter = new PeerAdapter(identity, replica.inbox());
         final Services services = new Services();
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), strangers, begun,

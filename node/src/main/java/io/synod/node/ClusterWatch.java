@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.Probes;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.http.ClusterView;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.transport.aeron.Daemon;
@@ -99,8 +99,8 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
                 final ClientConfig config = admin.config();
                 final Probes probes = Probes.ask(
                     config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
-                view = new ClusterView(ClusterLook.of((nowNs - beforeNs) / (double)INTERVAL_NS, before, now, probes),
-                    StatusWords.leader(now) == null ? null : subscriptions(admin), null);
+                view = new ClusterView(ClusterSample.of((nowNs - beforeNs) / (double)INTERVAL_NS, before, now, probes),
+                    StatusFormat.leader(now) == null ? null : subscriptions(admin), null);
             }
             before = now;
             beforeNs = nowNs;

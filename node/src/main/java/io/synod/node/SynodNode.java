@@ -44,7 +44,7 @@ import io.synod.member.metrics.Metric;
 import io.synod.options.Option;
 import io.synod.options.OptionValues.Change;
 import io.synod.process.NodeProcess;
-import io.synod.process.StateUpkeep;
+import io.synod.process.StateMaintenance;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.runtime.JvmFlags;
@@ -191,7 +191,7 @@ public final class SynodNode extends FutureLog
         if (machine != null && machine.limit() != null)
         {
             node.process.onLook(
-                new StateUpkeep(machine.limit(), node.futures(), node.process.member().metrics().alarms()));
+                new StateMaintenance(machine.limit(), node.futures(), node.process.member().metrics().alarms()));
         }
         return node;
     }

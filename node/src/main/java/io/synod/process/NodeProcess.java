@@ -209,7 +209,7 @@ public final class NodeProcess implements AutoCloseable
     private NodeObserver newObserver(final StallWatch stalls)
     {
         final int memberId = config.member().memberId();
-        final ErrorHandler errors = new ForeignErrors(errorLog::record);
+        final ErrorHandler errors = new ClientErrorLimit(errorLog::record);
         log = new NodeLog(memberId, duty, reasonToWait(),
             "they are not running, UDP is blocked, or they and this member reject each other; compare clusterName, " +
                 "the key file, the release and members, which is " + config.member().members() + " here",
@@ -283,7 +283,7 @@ public final class NodeProcess implements AutoCloseable
             StartChecks.checkAddress(memberConfig);
             file = MetricsFile.create(memberConfig.directory(), memberConfig.memberId());
             final DistinctErrorLog errorLog = new DistinctErrorLog(file.errors(), SystemEpochClock.INSTANCE);
-            driver = TransportDriver.launch(memberConfig.transport(), new ForeignErrors(errorLog::record));
+            driver = TransportDriver.launch(memberConfig.transport(), new ClientErrorLimit(errorLog::record));
             streams = NodeStreams.open(memberConfig, driver);
             member = new Member(memberConfig, journal,
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),

@@ -8,8 +8,8 @@ import io.synod.member.MemberDuty;
 import io.synod.member.clients.NodeStreams;
 import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
+import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
-import io.synod.transport.aeron.FrameTaker;
 import io.synod.transport.aeron.PeerChannels;
 
 /** One step of all replicas of a node: polls the streams that they share, and passes each frame to its log. */
@@ -29,7 +29,7 @@ final class ReplicaDuty
     /** Null without the option {@code namedLogs}: log 0 then rejects the frames of other logs. */
     private final ReplicaRouter named;
     private final FrameHandler peerFrames;
-    private final FrameTaker clientFrames;
+    private final ControlledFrameHandler clientFrames;
     private final BatchDelay batchDelay = new BatchDelay();
     private boolean isGathering;
     private int peerFragments;

@@ -11,7 +11,7 @@ import io.synod.replica.Replica;
  * Expired commands are first hidden from readers. Their file is closed if it is still being appended to, and is deleted
  * once all its commands have expired. In between, the replica may sleep for {@link #restNs}.
  */
-final class Cleaner extends KeeperPart
+final class Cleaner extends RetentionPart
 {
     /** The delay after the oldest command expires, and the minimum interval, so that deletions are batched. */
     static final long DELAY_NS = 5_000_000_000L;
@@ -20,7 +20,7 @@ final class Cleaner extends KeeperPart
     private static final long LONG_AGO_NS = Long.MIN_VALUE / 2;
 
     private final Truncation truncation;
-    private final SnapshotCover snapshots;
+    private final TruncationSnapshot snapshots;
     private final Expiry expiry;
     private long ageNs = RetentionConfig.ALL;
 
@@ -37,7 +37,7 @@ final class Cleaner extends KeeperPart
     private long erasedNs = LONG_AGO_NS;
     private long nowNs;
 
-    Cleaner(final LogKeeper.Parts parts, final Truncation truncation, final SnapshotCover snapshots)
+    Cleaner(final RetentionManager.Parts parts, final Truncation truncation, final TruncationSnapshot snapshots)
     {
         super(parts);
         this.truncation = truncation;

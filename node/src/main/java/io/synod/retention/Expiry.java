@@ -9,7 +9,7 @@ import io.synod.protocol.SlotSearch;
  * Finds the commands that are older than {@code retention.age}. Entries without commands, such as elections and
  * sessions, do not expire on their own: they are deleted with the commands around them.
  */
-final class Expiry extends KeeperPart
+final class Expiry extends RetentionPart
 {
     private final Entry entry = new Entry();
     private final SlotSearch older = new SlotSearch(this::isOlder);
@@ -21,7 +21,7 @@ final class Expiry extends KeeperPart
     private long knownFirstSlot = Slot.NONE;
     private long oldestTimeNs;
 
-    Expiry(final LogKeeper.Parts parts)
+    Expiry(final RetentionManager.Parts parts)
     {
         super(parts);
     }

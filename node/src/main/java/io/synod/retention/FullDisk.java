@@ -12,7 +12,7 @@ import io.synod.snapshot.SnapshotInfo;
  * second snapshot is due. So it is truncated up to the newest snapshot, once that has been read back and verified. If
  * that frees nothing, a new snapshot is taken immediately, replacing the older ones.
  */
-final class FullDisk extends KeeperPart
+final class FullDisk extends RetentionPart
 {
     private static final long INTERVAL_NS = 50_000_000L;
 
@@ -26,7 +26,7 @@ final class FullDisk extends KeeperPart
     private volatile boolean isChecking;
     private volatile SnapshotInfo checked;
 
-    FullDisk(final LogKeeper.Parts parts, final Truncation truncation, final SnapshotTaker taker)
+    FullDisk(final RetentionManager.Parts parts, final Truncation truncation, final SnapshotTaker taker)
     {
         super(parts);
         this.truncation = truncation;

@@ -17,7 +17,7 @@ final class ReleasedCommands
 
     private final int memberId;
     private final Group group;
-    private final KeptLog log;
+    private final TruncatableLog log;
     private final SnapshotEncoder wire;
     private final SlotSearch search = new SlotSearch(this::isReleased);
     private final long[] releasedBy = new long[Ballot.MAX_MEMBER_ID + 1];
@@ -26,7 +26,7 @@ final class ReleasedCommands
     private long releasedByAll;
     private long saidNs = Long.MIN_VALUE / 2;
 
-    ReleasedCommands(final int memberId, final Group group, final KeptLog log, final SnapshotEncoder wire)
+    ReleasedCommands(final int memberId, final Group group, final TruncatableLog log, final SnapshotEncoder wire)
     {
         this.memberId = memberId;
         this.group = group;
@@ -112,6 +112,6 @@ final class ReleasedCommands
     private boolean isReleased(final long slot)
     {
         final long next = log.sequenceBehind(slot);
-        return next != KeptLog.UNKNOWN && next - 1 <= releasedByAll;
+        return next != TruncatableLog.UNKNOWN && next - 1 <= releasedByAll;
     }
 }

@@ -20,7 +20,7 @@ import io.synod.transport.SnapshotPart;
  * to the courier. It asks one peer after another. A peer that still has the slot ignores the request, and sends entries
  * instead. It also copies a follower's snapshot for a leader that does not take its own.
  */
-final class SnapshotFetch extends KeeperPart implements SnapshotInbox
+final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 {
     /** The number of bytes per request. */
     static final int WINDOW_LENGTH = 512 << 10;
@@ -59,7 +59,7 @@ final class SnapshotFetch extends KeeperPart implements SnapshotInbox
     private LogState received;
 
     SnapshotFetch(
-        final LogKeeper.Parts parts,
+        final RetentionManager.Parts parts,
         final ReleasedCommands released,
         final LongConsumer onWanted,
         final long patienceNs)

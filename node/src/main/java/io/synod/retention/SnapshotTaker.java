@@ -18,7 +18,7 @@ import io.synod.transport.client.SnapshotOutcome;
  * are captured at the same slot, and written by another thread. Members are staggered, so that they start at different
  * log lengths. A leader whose state machine would be blocked meanwhile copies a follower's snapshot instead.
  */
-final class SnapshotTaker extends KeeperPart
+final class SnapshotTaker extends RetentionPart
 {
     /** One may be damaged, so the log is retained from the older one. */
     static final int SNAPSHOTS_KEPT = 2;
@@ -38,7 +38,7 @@ final class SnapshotTaker extends KeeperPart
     /** The end of the log when the last successful snapshot started, or at startup. */
     private long coveredPosition;
 
-    SnapshotTaker(final LogKeeper.Parts parts, final SnapshotFetch fetch, final long interval)
+    SnapshotTaker(final RetentionManager.Parts parts, final SnapshotFetch fetch, final long interval)
     {
         super(parts);
         this.fetch = fetch;

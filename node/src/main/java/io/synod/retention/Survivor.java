@@ -22,7 +22,7 @@ import io.synod.journal.JournalDamage;
 import io.synod.journal.JournalInspection;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
-import io.synod.machine.KeptReplies;
+import io.synod.machine.ReplyCache;
 import io.synod.machine.ReplySink;
 import io.synod.machine.SkipList;
 import io.synod.port.JournalRecords;
@@ -239,7 +239,7 @@ public final class Survivor implements AutoCloseable
     public void replay(final ReplicatedStateMachine machine) throws IOException
     {
         final Applier applier = new Applier(journal::read, machine, new NoReplies(), DigestHistory.small(),
-            SkipList.read(directory), new KeptReplies(1));
+            SkipList.read(directory), new ReplyCache(1));
         try (SnapshotReader snapshot = openSnapshot())
         {
             if (snapshot != null)

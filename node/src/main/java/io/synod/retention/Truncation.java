@@ -5,9 +5,9 @@ import io.synod.protocol.SlotSearch;
 import io.synod.transport.client.TruncationBlocker;
 
 /** Truncates the log up to a snapshot, except for the part that is still needed. */
-final class Truncation extends KeeperPart
+final class Truncation extends RetentionPart
 {
-    /** Either {@link KeptLog#truncate} or its dry run, {@link KeptLog#isTruncatable}. */
+    /** Either {@link TruncatableLog#truncate} or its dry run, {@link TruncatableLog#isTruncatable}. */
     private interface Cut
     {
         boolean apply(long throughSlot, long neededPosition);
@@ -22,7 +22,7 @@ final class Truncation extends KeeperPart
     private final SlotSearch before = new SlotSearch(this::endsBeforeSearched);
     private long searchedPosition;
 
-    Truncation(final RetentionConfig config, final LogKeeper.Parts parts, final ReleasedCommands released)
+    Truncation(final RetentionConfig config, final RetentionManager.Parts parts, final ReleasedCommands released)
     {
         super(parts);
         this.config = config;

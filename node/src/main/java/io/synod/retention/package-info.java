@@ -5,8 +5,8 @@
  *
  * <pre>
  *   replica thread                                        another thread, which may block on the disk
- *   LogKeeper --- SnapshotTaker --- a snapshot is due ---&gt; SnapshotJob ------\
- *        \------- SnapshotFetch --- SnapshotMailbox -----&gt; SnapshotCourier ---&gt; SnapshotStore
+ *   RetentionManager --- SnapshotTaker --- a snapshot is due ---&gt; SnapshotJob ------\
+ *        \------- SnapshotFetch --- SnapshotMailbox -----&gt; SnapshotTransfer ---&gt; SnapshotStore
  *                                                          BackupSender ------/
  * </pre>
  *

@@ -23,9 +23,9 @@ final class ClientAppends
     private final MemberServices services;
     private final SessionWatch watch;
     private final DueReplies replies;
-    private final ClientPaces paces;
+    private final ClientThrottle paces;
     private final Consumer<String> onThrottled;
-    private final Substitutes.Check admission;
+    private final CommandSubstitution.Check admission;
     private final boolean isNamedLog;
     private long commands;
 
@@ -141,7 +141,7 @@ final class ClientAppends
         final Connection connection, final long requestId, final DirectBuffer list, final int offset, final int length)
     {
         final DirectBuffer admitted =
-            replica.role() == Role.LEADER ? Substitutes.in(list, offset, length, admission) : list;
+            replica.role() == Role.LEADER ? CommandSubstitution.in(list, offset, length, admission) : list;
         final long result = admitted == list ? replica.offerAll(connection.sessionId, requestId, list, offset, length) :
             replica.offerAll(connection.sessionId, requestId, admitted, 0, admitted.capacity());
         // Substitutes may be longer than the commands. The client cannot know that, and would resend them forever.

@@ -39,8 +39,8 @@ public final class ClientService implements RequestInbox
     private final DueReplies replies;
     private final PositionReplies positions;
     private final StartLookups starts;
-    private final LeaderNews leaderNews;
-    private final ClientPaces paces;
+    private final LeaderChangeDetector leaderChanges;
+    private final ClientThrottle paces;
     private final ClientAppends appends;
     private final MachineResponses machineResponses;
     private final boolean isNamedLog;
@@ -65,7 +65,7 @@ public final class ClientService implements RequestInbox
         final NodeClients clients = links.clients();
         connections = new ConnectionTable(links, clients, config.sessionTimeoutNs());
         watch = new SessionWatch(replica, config.sessionTimeoutNs());
-        leaderNews = new LeaderNews(replica, services);
+        leaderChanges = new LeaderChangeDetector(replica, services);
         replies = new DueReplies(replica, config, services);
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
@@ -88,7 +88,7 @@ public final class ClientService implements RequestInbox
     {
         nowNs = now;
         connections.onTime(nowNs);
-        if (leaderNews.pollChange())
+        if (leaderChanges.pollChange())
         {
             connections.wakeAll();
         }

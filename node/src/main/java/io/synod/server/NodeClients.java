@@ -19,7 +19,7 @@ public final class NodeClients
     /** The limit on all connections together. The configured limit counts processes, which may have many each. */
     private static final int MAX_CONNECTIONS = 1 << 16;
 
-    final ClientPaces paces = new ClientPaces();
+    final ClientThrottle paces = new ClientThrottle();
     /** For each client process that is served, the number of its connections. */
     private final Object2ObjectHashMap<String, MutableInteger> clients = new Object2ObjectHashMap<>();
     private int connections;

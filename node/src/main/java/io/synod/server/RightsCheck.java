@@ -64,7 +64,8 @@ public final class RightsCheck implements RequestInbox
     private final Consumer<String> orders;
     private final Consumer<String> refusals;
     private final Consumer<String> reasons = this::refuse;
-    private final Substitutes.Check commands = (buffer, offset, length) -> authorized(buffer, offset, length, true);
+    private final CommandSubstitution.Check commands =
+        (buffer, offset, length) -> authorized(buffer, offset, length, true);
     /** The sender of the request being checked. */
     private Sender sender;
 
@@ -234,7 +235,7 @@ public final class RightsCheck implements RequestInbox
         final int length)
     {
         final DirectBuffer allowed =
-            begin(connectionId) && mayUse(sessionId) ? Substitutes.in(list, offset, length, commands) : null;
+            begin(connectionId) && mayUse(sessionId) ? CommandSubstitution.in(list, offset, length, commands) : null;
         final boolean isSame = allowed == list;
         return allowed == null || next.onAppendAtomic(
             connectionId, sessionId, requestId, allowed, isSame ? offset : 0, isSame ? length : allowed.capacity());

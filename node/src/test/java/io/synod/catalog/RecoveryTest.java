@@ -48,14 +48,14 @@ final class RecoveryTest
         assertEquals(Status.OK, apply(new Request.Updates(List.of(update))));
     }
 
-    private static Finding finding(final int node, final State state, final long ballot, final long last)
+    private static ReplicaReport finding(final int node, final State state, final long ballot, final long last)
     {
-        return new Finding(node, state, state == State.RUNNING ? OLD : LogMembership.NONE,
+        return new ReplicaReport(node, state, state == State.RUNNING ? OLD : LogMembership.NONE,
             state == State.RUNNING ? MemberSet.of(node) : 0, new Salvage.Contents(ballot, last, last - 5), "");
     }
 
     /** Returns the round. */
-    private long examine(final Finding... findings)
+    private long examine(final ReplicaReport... findings)
     {
         apply(new Request.Examine("log"));
         final long round = catalog.revision();
@@ -64,7 +64,7 @@ final class RecoveryTest
         return round;
     }
 
-    private int best(final Finding... findings)
+    private int best(final ReplicaReport... findings)
     {
         examine(findings);
         return catalog.recovery(ID).survivors(catalog.entry(ID)).best().orElseThrow().member();

@@ -48,7 +48,7 @@ final class PathDiagnosisTest
     private static String table(final List<MemberAnswer> answers)
     {
         final StringWriter text = new StringWriter();
-        LinkWords.print(new PrintWriter(text, true), answers);
+        LinkFormat.print(new PrintWriter(text, true), answers);
         return text.toString().replaceAll(" +", " ");
     }
 

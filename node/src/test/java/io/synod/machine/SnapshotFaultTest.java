@@ -107,7 +107,7 @@ final class SnapshotFaultTest
     private static Applier newApplier(final ReplicatedStateMachine machine)
     {
         return new Applier(SnapshotFaultTest::read, machine, new Replies(), new DigestHistory(),
-            SkipList.read(directory), new KeptReplies(8));
+            SkipList.read(directory), new ReplyCache(8));
     }
 
     private static boolean read(final long slot, final Entry into)

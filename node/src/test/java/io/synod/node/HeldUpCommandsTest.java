@@ -13,7 +13,7 @@ import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
-import io.synod.transport.aeron.FrameTaker;
+import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.PeerChannels;
@@ -35,7 +35,7 @@ final class HeldUpCommandsTest
     private final ListenAddress own = ListenAddress.of(members.address(0), "");
     private int taken;
     private int namedTaken;
-    private final FrameTaker taker = (buffer, offset, length) ->
+    private final ControlledFrameHandler taker = (buffer, offset, length) ->
     {
         if (FrameGroups.of(buffer, offset, length) != 0)
         {

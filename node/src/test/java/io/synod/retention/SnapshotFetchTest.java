@@ -39,7 +39,7 @@ final class SnapshotFetchTest
     private int first;
 
     /** A log that begins with its first slot. */
-    private static final class WholeLog implements KeptLog
+    private static final class WholeLog implements TruncatableLog
     {
         @Override
         public long tailPosition()
@@ -177,8 +177,8 @@ final class SnapshotFetchTest
         final PeerIdentity identity =
             new PeerIdentity(new MemberIdentity(1, 0, memberId), 1, MemberSet.ofFirst(3), digests);
         final SnapshotEncoder wire = new SnapshotEncoder(identity, this::onFrame);
-        final KeptLog log = new WholeLog();
-        fetch = new SnapshotFetch(new LogKeeper.Parts(leader, log, null, null, mailbox, wire, null, null),
+        final TruncatableLog log = new WholeLog();
+        fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, null, null, mailbox, wire, null, null),
             new ReleasedCommands(memberId, new Group(Membership.ofVoters(3)), log, wire), slot -> {}, PATIENCE_NS);
         fetch.copy(1);
         work(0);

@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 import io.synod.support.FieldWriter;
-import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
@@ -52,7 +52,7 @@ final class Commit
             Long.parseUnsignedLong(words[2], 16)));
     }
 
-    CompletableFuture<Ruling> send(
+    CompletableFuture<PartitionVerdict> send(
         final Stamp ticket,
         final List<TxnPart> parts,
         final BooleanSupplier isAbandoned,
@@ -75,11 +75,11 @@ final class Commit
                 await(isAbandoned));
     }
 
-    private CompletableFuture<Ruling> await(final BooleanSupplier isAbandoned)
+    private CompletableFuture<PartitionVerdict> await(final BooleanSupplier isAbandoned)
     {
         return StoreClient.repeat(tries -> coordinator.query(Wire.begin(Wire.OUTCOME, id), isAbandoned)
             .handle((response, thrown) ->
-                thrown != null ? new Ruling(Verdict.UNKNOWN, coordinator.number) :
+                thrown != null ? new PartitionVerdict(Verdict.UNKNOWN, coordinator.number) :
                 response.verdict() != Verdict.PENDING || isAbandoned.getAsBoolean() ? response.ruling() : null))
             .thenCompose(ruling -> ruling.verdict() == Verdict.UNKNOWN ? resolve(isAbandoned) :
                 CompletableFuture.completedFuture(ruling));
@@ -89,10 +89,10 @@ final class Commit
      * Asks for the outcome until it is decided, and aborts a transaction that has not reached the coordinator. The
      * result is {@link Verdict#PENDING} only if the caller has stopped waiting.
      */
-    CompletableFuture<Ruling> resolve(final BooleanSupplier isAbandoned)
+    CompletableFuture<PartitionVerdict> resolve(final BooleanSupplier isAbandoned)
     {
         wasInDoubt = true;
-        final Ruling pending = new Ruling(Verdict.PENDING, coordinator.number);
+        final PartitionVerdict pending = new PartitionVerdict(Verdict.PENDING, coordinator.number);
         return StoreClient.repeat(tries -> coordinator.submit(Wire.begin(Wire.RESOLVE, id), isAbandoned)
             .thenApply(PartitionLink.Response::ruling)
             .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) ?

@@ -19,7 +19,7 @@ import io.synod.failure.SynodFailure;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.Causes;
 import io.synod.support.FieldWriter;
-import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.Verdict;
 
@@ -32,7 +32,7 @@ final class PartitionLink
     private static final int MAX_SEEN_AT_ONCE = 256;
 
     /** A reply, with a reader for what follows its header. */
-    record Response(Ruling ruling, long timeNs, FieldReader body)
+    record Response(PartitionVerdict ruling, long timeNs, FieldReader body)
     {
         Verdict verdict()
         {
@@ -233,7 +233,7 @@ final class PartitionLink
     private Response decode(final byte[] reply)
     {
         final FieldReader in = new FieldReader(reply);
-        final Response response = new Response(Ruling.read(in), in.readLong(), in);
+        final Response response = new Response(PartitionVerdict.read(in), in.readLong(), in);
         if (response.verdict() == Verdict.MALFORMED || response.verdict() == Verdict.FORBIDDEN)
         {
             throw new SynodException(response.verdict() == Verdict.FORBIDDEN ? Reason.NOT_PERMITTED : Reason.REJECTED,

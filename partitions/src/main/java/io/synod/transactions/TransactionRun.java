@@ -17,8 +17,8 @@ import io.synod.failure.SynodFailure;
 import io.synod.support.Causes;
 import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.ReadMark;
-import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
@@ -37,7 +37,7 @@ final class TransactionRun<T> implements Run<T>
     private static final int MAX_RENEWALS = 8;
     /** About as long as claims last with all their renewals. */
     private static final long MAX_CLAIMED_NS = 5_000_000_000L;
-    private static final Ruling STALE = new Ruling(Verdict.STALE, Wire.NOBODY);
+    private static final PartitionVerdict STALE = new PartitionVerdict(Verdict.STALE, Wire.NOBODY);
 
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private final StoreClient client;
@@ -50,8 +50,8 @@ final class TransactionRun<T> implements Run<T>
     private final BooleanSupplier isAbandoned = this::isAbandoned;
     private final AtomicInteger attempts = new AtomicInteger();
     private volatile Attempt attempt;
-    private volatile Turn turn;
-    private volatile Ruling lastRuling;
+    private volatile ConflictWait turn;
+    private volatile PartitionVerdict lastRuling;
     private volatile boolean isStopped;
     private final AtomicInteger renewalsLeft = new AtomicInteger();
     /** The commit that was sent and whose outcome is not known; null if there is none. */
@@ -124,7 +124,7 @@ final class TransactionRun<T> implements Run<T>
     {
         if (attempt.wasBlocked())
         {
-            return retry(new Ruling(Verdict.CONFLICT, Wire.NOBODY));
+            return retry(new PartitionVerdict(Verdict.CONFLICT, Wire.NOBODY));
         }
         if (failure != null)
         {
@@ -164,7 +164,7 @@ final class TransactionRun<T> implements Run<T>
             return client.link(part.partition()).query(query, isAbandoned).thenApply(PartitionLink.Response::ruling);
         }).toList()), rulings ->
         {
-            final Ruling refusal = rulings.stream()
+            final PartitionVerdict refusal = rulings.stream()
                 .filter(ruling -> ruling.verdict() != Verdict.OK && ruling.verdict() != Verdict.UNSURE)
                 .findFirst().orElse(null);
             return refusal != null ? retry(refusal) : attempt.isOutdated() ? retry(STALE) :
@@ -196,7 +196,7 @@ final class TransactionRun<T> implements Run<T>
             ruling -> onRuling(commit, parts, ruling));
     }
 
-    private Void onRuling(final Commit commit, final List<TxnPart> parts, final Ruling ruling)
+    private Void onRuling(final Commit commit, final List<TxnPart> parts, final PartitionVerdict ruling)
     {
         // An attempt without writes can be repeated whatever has become of it.
         if (ruling.verdict() == Verdict.UNKNOWN && !attempt.isReadOnly())
@@ -226,7 +226,7 @@ final class TransactionRun<T> implements Run<T>
         return ruling.verdict() == Verdict.OK ? succeed(parts) : retry(ruling);
     }
 
-    private Void retry(final Ruling ruling)
+    private Void retry(final PartitionVerdict ruling)
     {
         lastRuling = ruling;
         renewalsLeft.set(0);
@@ -263,7 +263,7 @@ final class TransactionRun<T> implements Run<T>
         if (turn == null)
         {
             final PartitionLink any = client.linkOf(touched.spans().findFirst().orElseThrow().from());
-            turn = new Turn(client, client.newTicket(any), isAbandoned);
+            turn = new ConflictWait(client, client.newTicket(any), isAbandoned);
         }
         return turn.await(touched);
     }
@@ -353,7 +353,7 @@ final class TransactionRun<T> implements Run<T>
     @Override
     public void onTimeout()
     {
-        final Ruling last = lastRuling;
+        final PartitionVerdict last = lastRuling;
         final String where = last == null || last.partition() == Wire.NOBODY ? "" :
             " in " + client.prefix + last.partition();
         stop(Reason.TIMED_OUT, "it exceeded its timeout of " + TimeUnit.NANOSECONDS.toMillis(timeoutNs) + " ms" +
@@ -363,7 +363,7 @@ final class TransactionRun<T> implements Run<T>
                 " ('synod doctor' shows partitions without a quorum; withTimeout allows more time)"), null);
     }
 
-    private static String obstacleOf(final Ruling ruling)
+    private static String obstacleOf(final PartitionVerdict ruling)
     {
         return switch (ruling.verdict())
         {

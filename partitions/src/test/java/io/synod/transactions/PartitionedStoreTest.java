@@ -39,8 +39,8 @@ import io.synod.store.KeyValue;
 import io.synod.support.Causes;
 import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.KeyWrite;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.ReadMark;
-import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -321,7 +321,7 @@ class PartitionedStoreTest
         Span.of(new byte[]{'a'}).write(read);
         script(() -> ask(read.writeInt(1)).thenCompose(page ->
         {
-            Ruling.read(page);
+            PartitionVerdict.read(page);
             page.readLong();
             final FieldWriter check = Wire.begin(Wire.CHECK).writeBoolean(false);
             new TxnPart(0, List.of(ReadMark.read(page)), List.of()).write(check);

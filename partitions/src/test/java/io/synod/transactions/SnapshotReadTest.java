@@ -23,9 +23,9 @@ import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.store.KeyRange;
 import io.synod.support.FieldWriter;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.ReadPoint;
-import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
@@ -204,7 +204,7 @@ class SnapshotReadTest
     {
         return ask(script, Wire.begin(Wire.PROGRESS).writeLong(-1)).thenApply(reply ->
         {
-            assertTrue(Ruling.read(reply).verdict() == Verdict.OK && reply.readLong() > 0);
+            assertTrue(PartitionVerdict.read(reply).verdict() == Verdict.OK && reply.readLong() > 0);
             return Progress.read(reply).revision();
         });
     }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.port;
 
-import io.synod.protocol.LogReach;
+import io.synod.protocol.LogExtent;
 
 /**
  * A checkpoint of the acceptor's state, equivalent to replaying all earlier journal records. It is written only while
  * no recovered slots are staged. The journal can be truncated up to such a checkpoint. Reusable.
  */
-public final class AcceptorState extends LogReach
+public final class AcceptorState extends LogExtent
 {
     private long promisedBallot;
     private long chainFrom;

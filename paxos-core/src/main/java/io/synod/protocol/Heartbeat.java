@@ -8,7 +8,7 @@ import io.synod.annotation.Internal;
  * log ends. Reusable. See {@code docs/internals/protocol.md} 6.
  */
 @Internal
-public final class Heartbeat extends LogReach
+public final class Heartbeat extends LogExtent
 {
     /** The priority of a member that is not ready to lead, or that does not report one. */
     public static final int NOT_READY = -1;

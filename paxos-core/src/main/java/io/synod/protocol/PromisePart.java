@@ -10,7 +10,7 @@ import io.synod.annotation.Internal;
  * Reusable.
  */
 @Internal
-public final class PromisePart extends LogReach
+public final class PromisePart extends LogExtent
 {
     /** With this many headers the message fits into one datagram of 1,408 bytes. */
     public static final int MAX_HEADERS = 32;

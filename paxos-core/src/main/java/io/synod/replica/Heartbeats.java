@@ -240,9 +240,9 @@ final class Heartbeats extends ReplicaPart
     }
 
     /**
-     * A removed peer stops permanently once enough voters report that they know of its removal ({@link Farewell}). So
-     * this member reports it only once it is durable. Otherwise a crash could make it forget, and need that peer's vote
-     * again.
+     * A removed peer stops permanently once enough voters report that they know of its removal ({@link
+     * RemovalShutdown}). So this member reports it only once it is durable. Otherwise a crash could make it forget, and
+     * need that peer's vote again.
      */
     private void fillLog(final int peer)
     {

@@ -48,7 +48,7 @@ public final class Replica extends ReplicaPart
     private final Heartbeats heartbeats;
     private final PeerInputs peerInputs;
     private final ReplicaSnapshots snapshots;
-    private final Rest rest;
+    private final IdleDeadline rest;
 
     /** Starts a member from its journal, which is replayed here; everything in it counts as durable. */
     public Replica(final ReplicaConfig config, final Journal journal, final Outbox outbox)
@@ -96,7 +96,7 @@ public final class Replica extends ReplicaPart
         heartbeats = new Heartbeats(this, memberRole, leader, rounds, fillSource);
         reads = new ReplicaReads(memberRole, leader, rounds, lease);
         peerInputs = new PeerInputs(this, fillSource, memberRole, follower, candidate, leader, heartbeats);
-        rest = new Rest(this, memberRole, leader, heartbeats);
+        rest = new IdleDeadline(this, memberRole, leader, heartbeats);
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
     }
 

@@ -7,7 +7,7 @@ import io.synod.quorum.Group;
 import io.synod.role.Campaign;
 import io.synod.role.Elector;
 import io.synod.role.Jitter;
-import io.synod.role.JournalRoom;
+import io.synod.role.JournalSpace;
 import io.synod.role.LinkTimes;
 import io.synod.role.Links;
 import io.synod.role.ReadLease;
@@ -22,11 +22,11 @@ abstract class ReplicaPart
     final Step step;
     final Links links;
     final LinkTimes times;
-    final Farewell farewell;
+    final RemovalShutdown farewell;
     final Journal journal;
     final Outbox outbox;
     final LocalLog log;
-    final JournalRoom room;
+    final JournalSpace room;
     final Elector elector;
     final Campaign campaign;
     final ReadLease lease;
@@ -47,9 +47,9 @@ abstract class ReplicaPart
         step = new Step();
         links = new Links(memberId, group, config.timing().leaderTimeoutNs());
         times = new LinkTimes(links, config.timing());
-        farewell = new Farewell(config, group, step, links);
+        farewell = new RemovalShutdown(config, group, step, links);
         log = new LocalLog(config, step, journal, outbox, snapshot, group);
-        room = new JournalRoom(journal, config.limits().maxBatchLength());
+        room = new JournalSpace(journal, config.limits().maxBatchLength());
         elector = new Elector(
             memberId, group, config.timing(), config.priority(), links, times, room, new Jitter(config.seed()));
         campaign = new Campaign(group, journal.isSmall() ? 1 : 2 * config.limits().windowSlots());

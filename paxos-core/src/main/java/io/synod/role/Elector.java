@@ -35,7 +35,7 @@ public final class Elector
     private final int priority;
     private final Links links;
     private final LinkTimes times;
-    private final JournalRoom room;
+    private final JournalSpace room;
     private final Jitter jitter;
 
     private long followedBallot = Ballot.NONE;
@@ -62,7 +62,7 @@ public final class Elector
         final int priority,
         final Links links,
         final LinkTimes times,
-        final JournalRoom room,
+        final JournalSpace room,
         final Jitter jitter)
     {
         this.memberId = memberId;

@@ -39,7 +39,7 @@ final class BatchEndTest
      */
     private static final Set<String> READS = Set.of("inbox", "memberId", "role", "leaderBallot", "decidedThrough",
         "decidedSequence", "sessions", "positions", "snapshots", "reads", "unneededThrough", "ignored", "view",
-        "timeNs", "isJournalFull", "roleCause", "onTraffic", "hostReady", "stand", "restNs",
+        "timeNs", "isJournalFull", "roleCause", "onTraffic", "applicationReady", "enableStandingHeartbeats", "restNs",
         "campaignSoon", "treatDemotionsAsRemovals");
 
     private static final Set<String> OFFERS = Set.of("offer", "offerAll");

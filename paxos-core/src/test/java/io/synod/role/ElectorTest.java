@@ -371,7 +371,7 @@ final class ElectorTest
         private final Membership membership;
         private final Links links;
         private final MemoryJournal journal = new MemoryJournal();
-        private final JournalRoom room;
+        private final JournalSpace room;
         private final Elector elector;
         private boolean hasHole;
         private long bestOfOthers;
@@ -391,7 +391,7 @@ final class ElectorTest
         {
             membership = group.membership();
             links = new Links(0, group, TIMEOUT);
-            room = new JournalRoom(journal, 1);
+            room = new JournalSpace(journal, 1);
             elector = new Elector(
                 0, group, TIMING, priority, links, new LinkTimes(links, TIMING), room, new Jitter(seed));
         }
@@ -400,7 +400,7 @@ final class ElectorTest
         {
             journal.lengthLimit(0);
             room.watch(nowNs);
-            room.watch(nowNs + JournalRoom.LATE_NS);
+            room.watch(nowNs + JournalSpace.LATE_NS);
         }
 
         void leads(final int from, final long ballot)

@@ -14,13 +14,13 @@ import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.BackupSender;
-import io.synod.retention.KeptLog;
-import io.synod.retention.LogKeeper;
 import io.synod.retention.RetentionConfig;
-import io.synod.retention.SnapshotCourier;
+import io.synod.retention.RetentionManager;
 import io.synod.retention.SnapshotMailbox;
 import io.synod.retention.SnapshotSections;
 import io.synod.retention.SnapshotSource;
+import io.synod.retention.SnapshotTransfer;
+import io.synod.retention.TruncatableLog;
 import io.synod.session.LogState;
 import io.synod.session.SavedPositions;
 import io.synod.simulator.check.Violation;
@@ -50,9 +50,9 @@ final class SimSnapshots extends SimPart
     private final Entry probe = new Entry();
     private Replica replica;
     private SimJournal journal;
-    private LogKeeper keeper;
+    private RetentionManager keeper;
     private SimReleases releases;
-    private SnapshotCourier courier;
+    private SnapshotTransfer courier;
     private SnapshotAdapter adapter;
     private SnapshotStore store;
     private SnapshotMailbox mailbox;
@@ -112,13 +112,14 @@ final class SimSnapshots extends SimPart
         replica = newReplica;
         journal = newJournal;
         mailbox = new SnapshotMailbox();
-        keeper = new LogKeeper(
+        keeper = new RetentionManager(
             new RetentionConfig(isTruncating ? options.disks().keptLength() : RetentionConfig.ALL, RetentionConfig.ALL,
                 options.disks().snapshotInterval(), options.disks().heldLength()),
-            new LogKeeper.Parts(replica, new Kept(), machine, store, mailbox, new SnapshotEncoder(identity, wire),
+            new RetentionManager.Parts(
+            replica, new Kept(), machine, store, mailbox, new SnapshotEncoder(identity, wire),
                 this::write, problem -> {}),
             options.timing().leaderTimeoutNs());
-        courier = new SnapshotCourier(store, mailbox, machine != null, problem -> {});
+        courier = new SnapshotTransfer(store, mailbox, machine != null, problem -> {});
         adapter = new SnapshotAdapter(identity, keeper.inbox());
         if (isAltered())
         {
@@ -308,7 +309,7 @@ final class SimSnapshots extends SimPart
     }
 
     /** The journal as the retention code sees it. Checks that only slots covered by snapshots are truncated. */
-    private final class Kept implements KeptLog
+    private final class Kept implements TruncatableLog
     {
         @Override
         public long tailPosition()

@@ -69,7 +69,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
 
     MapMachine(final long limit)
     {
-        ChronicleNeeds.check();
+        ChroniclePrerequisites.check();
         this.limit = limit;
         table = Table.forLimit(limit);
     }

@@ -16,11 +16,11 @@ public final class ClaimedElement implements AutoCloseable
 {
     private final KeyValue element;
     private final String claim;
-    private final OwnKey own;
+    private final LeasedKey own;
     /** True if the element was marked done, false if it was released, and null before either. */
     private final AtomicReference<Boolean> isDone = new AtomicReference<>();
 
-    ClaimedElement(final KeyValue element, final String claim, final OwnKey own)
+    ClaimedElement(final KeyValue element, final String claim, final LeasedKey own)
     {
         this.element = element;
         this.claim = claim;

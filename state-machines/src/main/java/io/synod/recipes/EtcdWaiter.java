@@ -21,7 +21,7 @@ import io.synod.store.Watch;
  * Waits for a lock as etcd clients do, with a key that ends with its lease id. The oldest key holds the lock. Only the
  * lease distinguishes waiters, so each has a dedicated lease, which it revokes when it leaves.
  */
-final class EtcdWaiter extends StoreUser implements Turn
+final class EtcdWaiter extends StoreUser implements LockWaiter
 {
     private static final int HEX = 16;
 

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
  */
 public final class HeldLock implements AutoCloseable
 {
-    private final Turn turn;
+    private final LockWaiter turn;
 
-    HeldLock(final Turn turn)
+    HeldLock(final LockWaiter turn)
     {
         this.turn = turn;
     }

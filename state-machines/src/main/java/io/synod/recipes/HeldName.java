@@ -10,9 +10,9 @@ public final class HeldName implements AutoCloseable
 {
     private final String name;
     private final String key;
-    private final OwnKey own;
+    private final LeasedKey own;
 
-    HeldName(final String name, final String key, final OwnKey own)
+    HeldName(final String name, final String key, final LeasedKey own)
     {
         this.name = name;
         this.key = key;

@@ -43,7 +43,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     private static final Duration FILE_INTERVAL = Duration.ofMinutes(1);
 
     /** Null if no local copy is kept. */
-    private final TextsFile file;
+    private final ConfigFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
     /** Guarded by itself; the lock is held while they are called. */
@@ -51,12 +51,12 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     /** The values for listeners and the file; null until they are known. Replaced, never modified. */
     private volatile Map<String, String> texts;
     /** The values for reads, which include this process's own changes immediately. */
-    private final OwnTexts own = new OwnTexts();
+    private final ConfigView own = new ConfigView();
     /** Guarded by the file, like the next field. */
     private long savedNs;
     private boolean isSaved = true;
 
-    private LiveConfig(final Store store, final String prefix, final TextsFile file)
+    private LiveConfig(final Store store, final String prefix, final ConfigFile file)
     {
         super(store, prefix);
         this.file = file;
@@ -85,7 +85,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     public static LiveConfig of(final Store store, final String name, final Path file)
     {
         Objects.requireNonNull(file, "file must not be null");
-        return start(new LiveConfig(store, KeyPrefixes.of("config", name), new TextsFile(file)));
+        return start(new LiveConfig(store, KeyPrefixes.of("config", name), new ConfigFile(file)));
     }
 
     private static LiveConfig start(final LiveConfig config)

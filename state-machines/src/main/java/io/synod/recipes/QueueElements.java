@@ -123,7 +123,7 @@ final class QueueElements extends StoreUser
     private ClaimedElement claimed(final KeyValue element, final HeldLease lease, final String value)
     {
         final String claim = claims + element.key().substring(items.length());
-        return new ClaimedElement(element, claim, new OwnKey(store, lease, claim, value));
+        return new ClaimedElement(element, claim, new LeasedKey(store, lease, claim, value));
     }
 
     /** Finds the element whose claim has this value; empty if there is none. */

@@ -18,7 +18,7 @@ public final class Registration implements AutoCloseable
     private final String key;
     private final CompletableFuture<Registration> registered = new CompletableFuture<>();
     /** The most recently put key. Guarded by this object, like the next field. */
-    private OwnKey own;
+    private LeasedKey own;
     private boolean isClosed;
 
     Registration(final Store store, final String key)
@@ -56,15 +56,15 @@ public final class Registration implements AutoCloseable
         });
     }
 
-    private CompletableFuture<OwnKey> put(final HeldLease lease)
+    private CompletableFuture<LeasedKey> put(final HeldLease lease)
     {
         final String value = lease.newName();
         return Outcomes.untilKnown(() ->
             store.commit(Txn.of(Op.put(key, Outcomes.bytes(value)).withLease(lease))))
-            .thenApply(done -> new OwnKey(store, lease, key, value));
+            .thenApply(done -> new LeasedKey(store, lease, key, value));
     }
 
-    private void onPut(final OwnKey put)
+    private void onPut(final LeasedKey put)
     {
         final boolean isUnwanted;
         synchronized (this)
@@ -103,7 +103,7 @@ public final class Registration implements AutoCloseable
      */
     public CompletableFuture<Void> unregister()
     {
-        final OwnKey last;
+        final LeasedKey last;
         synchronized (this)
         {
             isClosed = true;

@@ -139,7 +139,7 @@ public final class UniqueNames extends StoreUser
         // Make the value unique, so that another thread that asks for this name cannot mistake the key for its own.
         final String value = owner + BEFORE_LEASE + lease.newName();
         return put(name, value, lease.id()).thenApply(isMine -> isMine ?
-            Optional.of(new HeldName(name, prefix + name, new OwnKey(store, lease, prefix + name, value))) :
+            Optional.of(new HeldName(name, prefix + name, new LeasedKey(store, lease, prefix + name, value))) :
             Optional.empty());
     }
 

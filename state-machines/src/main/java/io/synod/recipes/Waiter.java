@@ -28,7 +28,7 @@ import io.synod.store.WatchListener;
  * predecessors, so that a release wakes few waiters, and then checks who is still ahead. It holds the lock until it
  * leaves or loses the lease.
  */
-final class Waiter extends StoreUser implements WatchListener, Turn
+final class Waiter extends StoreUser implements WatchListener, LockWaiter
 {
     private final HeldLease lease;
     private final String value;

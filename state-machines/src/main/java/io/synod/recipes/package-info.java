@@ -7,7 +7,7 @@
  *   locks, LeaderElection --&gt; Acquirable --&gt; Waiter         who is next
  *   EtcdLock, EtcdElection --&gt; EtcdAcquirable --&gt; EtcdWaiter   the same with the keys of etcd clients
  *   DistributedQueue --&gt; QueueWaiters --&gt; QueueElements    who wakes for a new element
- *   UniqueNames, ServiceRegistry --&gt; OwnKey                a key that expires with a lease
+ *   UniqueNames, ServiceRegistry --&gt; LeasedKey                a key that expires with a lease
  *   DistributedBarrier, LiveConfig --&gt; LiveKeys            a copy that follows the store
  * </pre>
  *

@@ -45,7 +45,7 @@ record StoreThreads(
         final ExecutorService sender = new ThreadPoolExecutor(
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(NAME + "sender"));
         return new StoreThreads(
-            worker, listeners, task -> send(sender, task), new AwakeClock(), () -> shutDown(worker, sender));
+            worker, listeners, task -> send(sender, task), new SuspendAwareClock(), () -> shutDown(worker, sender));
     }
 
     private static void send(final Executor sender, final Runnable task)

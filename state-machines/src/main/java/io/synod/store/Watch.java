@@ -42,7 +42,7 @@ public final class Watch implements AutoCloseable
     /** The next revision to deliver. Only the {@link Watches} thread changes it. */
     private long next;
     /** The group's next revision while this watch is caught up with its group; otherwise null. */
-    private Reached shared;
+    private WatchProgress shared;
 
     Watch(
         final KeyRange range,
@@ -76,7 +76,7 @@ public final class Watch implements AutoCloseable
     }
 
     /** Makes this watch advance with a group or, if null, separately from its current revision. */
-    void share(final Reached newShared)
+    void share(final WatchProgress newShared)
     {
         synchronized (waiting)
         {

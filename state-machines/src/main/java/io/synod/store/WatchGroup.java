@@ -30,7 +30,7 @@ final class WatchGroup
     private final Watches owner;
     /** The watches that are caught up with the group. */
     private final WatchIndex watches = new WatchIndex();
-    private final Reached reached = new Reached();
+    private final WatchProgress reached = new WatchProgress();
     /** The watches that are at another revision. The next query starts early enough for them. */
     private final Set<Watch> joining = new LinkedHashSet<>();
     /** The joining watches that the last query covered. */

@@ -21,8 +21,8 @@ import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
-import io.synod.machine.KeptReplies;
 import io.synod.machine.MachineState;
+import io.synod.machine.ReplyCache;
 import io.synod.machine.ReplySink;
 import io.synod.machine.SkipList;
 import io.synod.protocol.MembershipDescriptor;
@@ -123,7 +123,7 @@ class SnapshotContentsFuzzTest extends FuzzTarget
         final int section = Messages.tagOf(input, TAGS);
         final byte[] bytes = Messages.untagged(input);
         final Applier applier = new Applier((slot, entry) -> false, ServerMachines.create(), new NoReplies(),
-            new DigestHistory(), SkipList.empty(), new KeptReplies(8));
+            new DigestHistory(), SkipList.empty(), new ReplyCache(8));
         try
         {
             switch (section)

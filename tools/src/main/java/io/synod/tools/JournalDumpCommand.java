@@ -101,7 +101,7 @@ final class JournalDumpCommand extends ToolCommand implements Callable<Integer>
         private boolean isWanted(final InspectedRecord record)
         {
             final boolean hasSlot =
-                JournalWords.hasEntry(record.kind()) || record.kind() == RecordDescriptor.DECIDED_MARK;
+                JournalNames.hasEntry(record.kind()) || record.kind() == RecordDescriptor.DECIDED_MARK;
             return fromSlot == 0 || hasSlot && record.entry().slot() >= fromSlot;
         }
     }

@@ -28,10 +28,10 @@ final class JournalSummary implements InspectionHandler
     public boolean onRecord(final InspectedRecord record)
     {
         records++;
-        recordsOfKind.merge(JournalWords.recordKind(record.kind()), 1L, Long::sum);
+        recordsOfKind.merge(JournalNames.recordKind(record.kind()), 1L, Long::sum);
         usedLimits.put(record.file(), record.limit());
         final Entry entry = record.entry();
-        if (record.kind() == RecordDescriptor.PROMISE || JournalWords.isAccepted(record.kind()))
+        if (record.kind() == RecordDescriptor.PROMISE || JournalNames.isAccepted(record.kind()))
         {
             promisedBallot = Math.max(promisedBallot, entry.ballot());
         }
@@ -39,7 +39,7 @@ final class JournalSummary implements InspectionHandler
         {
             decidedThrough = Math.max(decidedThrough, entry.slot());
         }
-        if (JournalWords.hasEntry(record.kind()))
+        if (JournalNames.hasEntry(record.kind()))
         {
             onEntry(entry);
         }

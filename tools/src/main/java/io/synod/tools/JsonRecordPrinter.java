@@ -29,12 +29,12 @@ final class JsonRecordPrinter implements RecordPrinter
     {
         lines.print(json ->
         {
-            json.writeStringField("record", JournalWords.recordKind(record.kind()));
+            json.writeStringField("record", JournalNames.recordKind(record.kind()));
             json.writeStringField("file", record.file());
             json.writeNumberField("position", record.position());
             json.writeNumberField("length", record.length());
             json.writeNumberField("life", record.life());
-            if (JournalWords.hasEntry(record.kind()))
+            if (JournalNames.hasEntry(record.kind()))
             {
                 writeEntry(json, record);
             }
@@ -76,7 +76,7 @@ final class JsonRecordPrinter implements RecordPrinter
     private static void writeEntry(final JsonGenerator json, final InspectedRecord record) throws IOException
     {
         final Entry entry = record.entry();
-        json.writeStringField("entry", JournalWords.entryKind(entry.kind()));
+        json.writeStringField("entry", JournalNames.entryKind(entry.kind()));
         json.writeNumberField("slot", entry.slot());
         json.writeStringField("ballot", Ballot.toString(entry.ballot()));
         json.writeStringField("originBallot", Ballot.toString(entry.originBallot()));
@@ -89,10 +89,10 @@ final class JsonRecordPrinter implements RecordPrinter
         json.writeNumberField("checksum", Integer.toUnsignedLong(entry.checksum()));
         json.writeNumberField("bodyPosition", record.bodyPosition());
         json.writeBooleanField("hasItsBody", record.hasItsBody());
-        if (record.hasItsBody() && RecordDescriptor.hasBody(record.kind()) && CommandWalk.isWalkable(entry))
+        if (record.hasItsBody() && RecordDescriptor.hasBody(record.kind()) && BatchIterator.isWalkable(entry))
         {
             json.writeArrayFieldStart("commands");
-            CommandWalk.run(entry, (sequence, sessionId, requestId, length, prefix) ->
+            BatchIterator.run(entry, (sequence, sessionId, requestId, length, prefix) ->
                 writeCommand(json, sequence, sessionId, requestId, length, prefix));
             json.writeEndArray();
         }

@@ -167,15 +167,15 @@ public final class SynodCommand extends CommandGroup
             case "member" -> new MemberCommand();
             case "xa" -> new XaCommand();
             case "simulate" -> new SimulateCommand();
-            case "etcd" -> ElsewhereCommand.of(
+            case "etcd" -> ExternalCommand.of(
                 "Serves etcd clients, from a member or as a client of the members.",
                 "the etcd gateway is not on the class path: run synod etcd%1$s with the synod script, or " +
                     "java -jar synod-etcd.jar%1$s");
-            case "zookeeper" -> ElsewhereCommand.of(
+            case "zookeeper" -> ExternalCommand.of(
                 "Serves ZooKeeper clients, from a member or as a client of the members.",
                 "the ZooKeeper gateway is not on the class path: run synod zookeeper%1$s with the synod script, or " +
                     "java -jar synod-zookeeper.jar%1$s");
-            case "bench" -> ElsewhereCommand.of(
+            case "bench" -> ExternalCommand.of(
                 "Runs benchmarks. Needs the source tree.",
                 "the benchmarks are not in synod.jar, they need the source tree: run ./synod bench%s there");
             case "warm-up" -> new WarmUpCommand();

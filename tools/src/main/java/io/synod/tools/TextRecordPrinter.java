@@ -17,8 +17,8 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
     {
         final Entry entry = record.entry();
         final StringBuilder line = new StringBuilder(160)
-            .append(record.position()).append(' ').append(JournalWords.recordKind(record.kind()));
-        if (JournalWords.hasEntry(record.kind()))
+            .append(record.position()).append(' ').append(JournalNames.recordKind(record.kind()));
+        if (JournalNames.hasEntry(record.kind()))
         {
             describeEntry(record, line);
         }
@@ -35,9 +35,9 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
         {
             out.println("    the body is damaged: checksum mismatch");
         }
-        else if (RecordDescriptor.hasBody(record.kind()) && CommandWalk.isWalkable(entry))
+        else if (RecordDescriptor.hasBody(record.kind()) && BatchIterator.isWalkable(entry))
         {
-            CommandWalk.run(entry, (sequence, sessionId, requestId, length, prefix) -> out.println(
+            BatchIterator.run(entry, (sequence, sessionId, requestId, length, prefix) -> out.println(
                 "    " + sequence + " session " + sessionId + " request " + requestId + " length " + length + " \"" +
                     prefix + '"'));
         }
@@ -52,7 +52,7 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
     private static void describeEntry(final InspectedRecord record, final StringBuilder line)
     {
         final Entry entry = record.entry();
-        line.append(' ').append(JournalWords.entryKind(entry.kind()))
+        line.append(' ').append(JournalNames.entryKind(entry.kind()))
             .append(" slot ").append(entry.slot())
             .append(" ballot ").append(Ballot.toString(entry.ballot()))
             .append(" origin ").append(Ballot.toString(entry.originBallot()))

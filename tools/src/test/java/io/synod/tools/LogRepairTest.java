@@ -33,7 +33,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.journal.JournalInspection;
-import io.synod.member.membership.SealedText;
+import io.synod.member.membership.ChecksummedText;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.Store;
@@ -124,7 +124,7 @@ final class LogRepairTest
         overwrite(segmentOf(paths.get("segment")));
         IoUtil.delete(paths.get("journal").resolve("journal").toFile(), false);
         overwrite(paths.get("plan").resolve("plan"));
-        SealedText.store(paths.get("newer"), "plan", new StringBuilder("synod-log 2\n"));
+        ChecksummedText.store(paths.get("newer"), "plan", new StringBuilder("synod-log 2\n"));
         overwrite(segmentOf(logsOf(2).resolve("1")));
         isMachineBroken = true;
         start(2);

@@ -19,12 +19,12 @@ class AddressCheck
     final FrameHeaderDecoder header = new FrameHeaderDecoder();
 
     private final MemberIdentity own;
-    private final WholeCheck whole;
+    private final IntegrityCheck whole;
 
     AddressCheck(final MemberIdentity own, final FrameFormat format)
     {
         this.own = own;
-        whole = new WholeCheck(format);
+        whole = new IntegrityCheck(format);
     }
 
     /** The sender of the frame checked last. */

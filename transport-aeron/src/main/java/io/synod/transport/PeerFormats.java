@@ -55,7 +55,7 @@ final class PeerFormats
         .grownAt(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.flagsSinceVersion(),
             HandOverDecoder.flagsEncodingOffset());
 
-    /** The messages for {@link GreetingAdapter}. */
+    /** The messages for {@link HelloAdapter}. */
     static final FrameFormat GREETINGS = format()
         .withGroup(HelloDecoder.TEMPLATE_ID, HelloDecoder.BLOCK_LENGTH,
             HelloDecoder.KnownDecoder.sbeBlockLength(), PeerIdentity.DIGESTS_LENGTH)

@@ -11,8 +11,8 @@
  * </pre>
  * Messages that the node handles itself have separate encoders and adapters, whose names begin with {@code Greeting},
  * {@code Digest}, {@code Snapshot}, {@code Admission} and {@code Pulse}. {@link
- * io.synod.transport.PeerAdapter#templateId} selects the adapter for a frame. {@link io.synod.transport.WholeCheck} and
- * its helpers also check client frames.
+ * io.synod.transport.PeerAdapter#templateId} selects the adapter for a frame. {@link io.synod.transport.IntegrityCheck}
+ * and its helpers also check client frames.
  *
  * May import: codecs, port, protocol.
  */

@@ -208,7 +208,7 @@ class NodeFramesTest
     void fullSinkIsAnsweredWithFalse(final NodeMessage message)
     {
         assertFalse(message.send(
-            new GreetingEncoder(Frames.SENDER_IDENTITY, NodeMessage.OWN_DIGEST, FULL),
+            new HelloWriter(Frames.SENDER_IDENTITY, NodeMessage.OWN_DIGEST, FULL),
             new DigestEncoder(Frames.identity(Frames.SENDER), FULL)));
     }
 
@@ -281,7 +281,7 @@ class NodeFramesTest
 
         assertEquals(DigestAdapter.TEMPLATE_ID, PeerAdapter.templateId(buffer, 3, frame.length));
         assertEquals(13, DigestAdapter.TEMPLATE_ID);
-        assertEquals(12, GreetingAdapter.TEMPLATE_ID);
+        assertEquals(12, HelloAdapter.TEMPLATE_ID);
         assertEquals(-1, PeerAdapter.templateId(buffer, 3, 47));
         assertEquals(-1, PeerAdapter.templateId(buffer, 3, frame.length + 1));
         assertEquals(-1, PeerAdapter.templateId(buffer, -1, frame.length));
@@ -294,11 +294,11 @@ class NodeFramesTest
     @Test
     void whatCannotWorkIsRefusedAtConstruction()
     {
-        assertThrows(ConfigException.class, () -> new GreetingEncoder(new MemberIdentity(0, 0, 0), 1, FULL));
-        assertThrows(ConfigException.class, () -> new GreetingEncoder(new MemberIdentity(1, -1, 0), 1, FULL));
-        assertThrows(ConfigException.class, () -> new GreetingEncoder(new MemberIdentity(1, 0, 64), 1, FULL));
-        assertThrows(ConfigException.class, () -> new GreetingEncoder(new MemberIdentity(1, 0, 0), 0, FULL));
-        assertThrows(ConfigException.class, () -> new GreetingAdapter(new MemberIdentity(1, 0, 0), 0b10, inbox));
+        assertThrows(ConfigException.class, () -> new HelloWriter(new MemberIdentity(0, 0, 0), 1, FULL));
+        assertThrows(ConfigException.class, () -> new HelloWriter(new MemberIdentity(1, -1, 0), 1, FULL));
+        assertThrows(ConfigException.class, () -> new HelloWriter(new MemberIdentity(1, 0, 64), 1, FULL));
+        assertThrows(ConfigException.class, () -> new HelloWriter(new MemberIdentity(1, 0, 0), 0, FULL));
+        assertThrows(ConfigException.class, () -> new HelloAdapter(new MemberIdentity(1, 0, 0), 0b10, inbox));
     }
 
     @Test

@@ -8,12 +8,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A node's adapters, as it routes frames to them; writes down each call, and checks ranges without the codec. */
-final class NodeInbox implements Greetings, StateDigests
+final class NodeInbox implements HelloInbox, StateDigests
 {
     static final long MEMBERS = 0b111;
 
-    private final GreetingAdapter greetings =
-        new GreetingAdapter(new MemberIdentity(Frames.CLUSTER_ID, Frames.GROUP_ID, Frames.RECEIVER), MEMBERS, this);
+    private final HelloAdapter greetings =
+        new HelloAdapter(new MemberIdentity(Frames.CLUSTER_ID, Frames.GROUP_ID, Frames.RECEIVER), MEMBERS, this);
     private final DigestAdapter digests = new DigestAdapter(Frames.identity(Frames.RECEIVER), this);
     private final List<String> calls = new ArrayList<>();
 

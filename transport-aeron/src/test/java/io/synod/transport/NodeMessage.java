@@ -13,7 +13,7 @@ enum NodeMessage
 
     static final long OWN_DIGEST = 0x1001;
 
-    boolean send(final GreetingEncoder greeting, final DigestEncoder digest)
+    boolean send(final HelloWriter greeting, final DigestEncoder digest)
     {
         return switch (this)
         {
@@ -35,7 +35,7 @@ enum NodeMessage
     {
         final byte[][] sent = new byte[1][];
         final FrameSink sink = into(sent);
-        send(new GreetingEncoder(Frames.SENDER_IDENTITY, OWN_DIGEST, sink),
+        send(new HelloWriter(Frames.SENDER_IDENTITY, OWN_DIGEST, sink),
             new DigestEncoder(Frames.identity(Frames.SENDER), sink));
         return sent[0];
     }

@@ -33,7 +33,7 @@ class PeerFramesFuzzTest extends FuzzTarget
     private final NodeInbox node = new NodeInbox();
     private final SnapshotAdapter snapshots = new SnapshotAdapter(Frames.identity(Frames.RECEIVER), new Others());
     private final AdmissionAdapter admissions = new AdmissionAdapter(OWN, new Others());
-    private final NeighbourCheck neighbours = new NeighbourCheck(OWN);
+    private final RunningClusterCheck neighbours = new RunningClusterCheck(OWN);
 
     @Override
     protected List<byte[]> seeds() throws IOException

@@ -82,7 +82,7 @@ public final class EtcdGateway implements AutoCloseable
         queue = new LockQueue(store, access);
         watches = new WatchService(store, leader, access, headers);
         members = new ClusterService(cluster, access, headers);
-        final LeaderRule rule = new LeaderRule(cluster);
+        final RequireLeader rule = new RequireLeader(cluster);
         services = Stream.of(new LeaseService(store.leaseTable(), access, headers).definition(),
             new KvService(store, new LongValues(store, cluster), access, headers).bindService(),
             watches.bindService(), members.bindService(),

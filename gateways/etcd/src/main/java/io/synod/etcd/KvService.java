@@ -98,7 +98,7 @@ final class KvService extends KVGrpc.KVImplBase
                 rights.check(request);
                 return access.checkLeases(rights, Set.of(request.getLease()));
             }).thenCompose(may -> longValues.allowFor(request))
-                .thenCompose(done -> store.commit(Txn.of(Steps.of(request))))
+                .thenCompose(done -> store.commit(Txn.of(OpTranslator.of(request))))
                 .thenApply(result -> TxnAnswer.put(request, result.results().get(0))
                     .setHeader(headers.at(result.revision())).build());
         });
@@ -113,7 +113,7 @@ final class KvService extends KVGrpc.KVImplBase
             return access.rights().thenCompose(rights ->
             {
                 rights.check(request);
-                return store.commit(Txn.of(Steps.of(request)));
+                return store.commit(Txn.of(OpTranslator.of(request)));
             }).thenApply(result -> answer(request, result))
                 .exceptionallyCompose(ex -> readDeleted(request, ex));
         });
@@ -159,18 +159,18 @@ final class KvService extends KVGrpc.KVImplBase
 
     private CompletableFuture<TxnResponse> commit(final TxnRequest request)
     {
-        return LateReads.areNeeded(request) ? commitThenRead(request) :
-            longValues.allowFor(request).thenCompose(done -> store.commit(Steps.of(request)))
+        return DeferredReads.areNeeded(request) ? commitThenRead(request) :
+            longValues.allowFor(request).thenCompose(done -> store.commit(OpTranslator.of(request)))
                 .thenApply(result -> TxnAnswer.of(request, result, headers.at(result.revision())))
-                .exceptionallyCompose(ex -> tooLong(ex) != null && LateReads.areAll(request) ?
+                .exceptionallyCompose(ex -> tooLong(ex) != null && DeferredReads.areAll(request) ?
                     commitThenRead(request) : CompletableFuture.failedFuture(ex));
     }
 
     private CompletableFuture<TxnResponse> commitThenRead(final TxnRequest request)
     {
-        final TxnRequest first = LateReads.without(request);
-        return longValues.allowFor(request).thenCompose(done -> store.commit(Steps.of(first)))
-            .thenCompose(result -> LateReads.add(request,
+        final TxnRequest first = DeferredReads.without(request);
+        return longValues.allowFor(request).thenCompose(done -> store.commit(OpTranslator.of(first)))
+            .thenCompose(result -> DeferredReads.add(request,
             TxnAnswer.of(first, result, headers.at(result.revision())), TxnAnswer.before(first, result), this::range));
     }
 

@@ -43,7 +43,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
         {
             return next.startCall(call, headers);
         }
-        final WaitingCall<Q, A> waiting = new WaitingCall<>(call, LeaderRule.isNeeded() ? SHORT_PATIENCE_NS :
+        final WaitingCall<Q, A> waiting = new WaitingCall<>(call, RequireLeader.isNeeded() ? SHORT_PATIENCE_NS :
             // As in etcd, a watch stays open and resumes when there is a leader again.
             method.equals(WatchGrpc.getWatchMethod()) ? Long.MAX_VALUE : PATIENCE_NS);
         open.add(waiting);

@@ -155,7 +155,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
         final WatchResponse.Builder answer =
             WatchResponse.newBuilder().setHeader(headers.at(status.revision())).setCreated(true);
-        final long wantedId = Steps.unknownNumber(request, WATCH_ID_FIELD);
+        final long wantedId = OpTranslator.unknownNumber(request, WATCH_ID_FIELD);
         final ByteString key = keyOf(request);
         final String refusal = notAllowed == null ? refusalOf(key, request, wantedId) : notAllowed;
         if (refusal != null)

@@ -55,7 +55,7 @@ final class Watcher implements WatchListener
         this.range = range;
         this.request = request;
         this.next = next;
-        takesFragments = Steps.unknownNumber(request, FRAGMENT_REQUEST_FIELD) != 0;
+        takesFragments = OpTranslator.unknownNumber(request, FRAGMENT_REQUEST_FIELD) != 0;
     }
 
     long next()

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.etcd.command.EtcdBeside;
+import io.synod.etcd.command.EtcdMemberGateway;
 import io.synod.options.OptionValues;
 import io.synod.tools.cli.GatewayOptions;
 
@@ -199,7 +199,7 @@ class SecureGatewayTest
     @Test
     void aMemberThatServesEtcdsClientsEncryptsToo() throws Exception
     {
-        try (EtcdBeside gateway = new EtcdBeside())
+        try (EtcdMemberGateway gateway = new EtcdMemberGateway())
         {
             gateway.configure(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), OptionValues.DEFAULTS
                 .with(GatewayOptions.CERT_FILE, file("gateway.pem")).with(GatewayOptions.KEY_FILE, file("gateway.key"))

@@ -17,7 +17,7 @@ import io.synod.tree.Applied;
 import io.synod.tree.TreeRequest;
 
 /** All clients of a gateway. Only the connection thread uses this class. */
-final class Clients implements TreeLine.Listener
+final class Clients implements TreeChannel.Listener
 {
     /** How often the gateway reports its active sessions to the members. */
     static final long TOUCH_MS = 1_000;
@@ -28,7 +28,7 @@ final class Clients implements TreeLine.Listener
     /** How long handshakes may wait for a leader. An election takes less, so most clients do not notice one. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final TreeLine line;
+    private final TreeChannel line;
     private final Watches watches = new Watches();
     private final ReadRequests reads = new ReadRequests(watches);
     private final ServerCounts counts = new ServerCounts();
@@ -39,26 +39,26 @@ final class Clients implements TreeLine.Listener
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
     /** Connections with responses or events that were written but not flushed. */
     private final List<Connection> unsent = new ArrayList<>();
-    /** Connections whose next request must go to the members while the {@link TreeLine} is full. They take turns. */
+    /** Connections whose next request must go to the members while the {@link TreeChannel} is full. They take turns. */
     private final Set<Connection> awaitingRoom = new LinkedHashSet<>();
-    private final ClusterSigns cluster;
+    private final ClusterHealth cluster;
     /** When a leader was last known, or the gateway started. */
     private long ledNs;
     private boolean isSweeping;
     /** When the unconfirmed report of active sessions was sent; 0 if there is none. */
     private long reportedNs;
 
-    Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterSigns cluster)
+    Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterHealth cluster)
     {
         this.cluster = cluster;
-        line = new TreeLine(log, loop, this);
+        line = new TreeChannel(log, loop, this);
         digests = new Digests(config.superDigest());
         maxTimeoutMs = config.maxTimeoutMs();
         clock = config.clock();
         ledNs = clock.nanoTime();
     }
 
-    TreeLine line()
+    TreeChannel line()
     {
         return line;
     }

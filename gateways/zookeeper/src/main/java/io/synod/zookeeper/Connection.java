@@ -78,7 +78,7 @@ final class Connection implements ReadRequests.Reader
 
     private final Channel channel;
     private final Clients clients;
-    private final TreeLine line;
+    private final TreeChannel line;
     private final ConnectionStats stats;
     private final Deque<Request> requests = new ArrayDeque<>();
     /** Requests that have arrived but were not started. */
@@ -249,7 +249,7 @@ final class Connection implements ReadRequests.Reader
     }
 
     /**
-     * Queues the handshake again, because its second command must also wait until the {@link TreeLine} has capacity.
+     * Queues the handshake again, because its second command must also wait until the {@link TreeChannel} has capacity.
      */
     private void onMembersReached(final Applied step, final byte[] frame)
     {

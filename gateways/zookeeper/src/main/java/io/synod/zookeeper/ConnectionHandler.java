@@ -23,10 +23,10 @@ import io.synod.tree.Identity;
 final class ConnectionHandler extends ChannelInboundHandlerAdapter
 {
     private final Clients clients;
-    private final ServerWords words;
+    private final FourLetterWords words;
     private Connection connection;
 
-    ConnectionHandler(final Clients clients, final ServerWords words)
+    ConnectionHandler(final Clients clients, final FourLetterWords words)
     {
         this.clients = clients;
         this.words = words;

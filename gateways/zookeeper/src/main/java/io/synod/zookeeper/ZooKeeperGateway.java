@@ -77,7 +77,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final OrderedLog log = LoopLog.on(node, loop);
         clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config,
-            new ClusterSigns(() -> true, () -> node.leaderMemberId() >= 0, tree::clusterVersion));
+            new ClusterHealth(() -> true, () -> node.leaderMemberId() >= 0, tree::clusterVersion));
         facts = new ServerFacts(node, config.maxTimeoutMs());
         reports = new Reports(clients, facts, config);
         status = () -> statusOf(node);
@@ -90,7 +90,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final OrderedLog log = MachineLog.of(members, TreeMachine.NAME);
         final TreeCopy copy = new TreeCopy(log, loop, config.clock());
-        clients = new Clients(log, loop, config, new ClusterSigns(copy::isCurrent, () -> true, copy::clusterVersion));
+        clients = new Clients(log, loop, config, new ClusterHealth(copy::isCurrent, () -> true, copy::clusterVersion));
         facts = new ServerFacts(null, config.maxTimeoutMs());
         reports = new Reports(clients, facts, config);
         status = copy::found;
@@ -167,7 +167,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final Supplier<SslContext> tls =
             config.tls() == null ? null : new CurrentTls(config.tls(), UnaryOperator.identity());
-        final ServerWords words = new ServerWords(clients, reports, config.allowedWords());
+        final FourLetterWords words = new FourLetterWords(clients, reports, config.allowedWords());
         final var bound = new ServerBootstrap().group(threads.loops()).channel(ConnectionThreads.channelType())
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childOption(ChannelOption.TCP_NODELAY, true)

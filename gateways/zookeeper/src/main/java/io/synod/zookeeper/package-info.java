@@ -6,10 +6,10 @@
  *
  * <pre>
  *   ZooKeeperGateway --&gt; ConnectionHandler --frames--&gt; Connection     a client: its requests, in their order
- *   Connection --changes--&gt; TreeLine --&gt; the log --&gt; TreeMachine --steps--&gt; TreeLine
+ *   Connection --changes--&gt; TreeChannel --&gt; the log --&gt; TreeMachine --steps--&gt; TreeChannel
  *              --reads--&gt; ReadRequests --&gt; the tree
- *   TreeLine --&gt; Watches --events--&gt; Connection
- *   ServerWords, AdminServer --&gt; Reports --&gt; Clients, ServerFacts      what operators see
+ *   TreeChannel --&gt; Watches --events--&gt; Connection
+ *   FourLetterWords, AdminServer --&gt; Reports --&gt; Clients, ServerFacts      what operators see
  * </pre>
  *
  * May import: {@code io.synod}, {@code io.synod.node}, {@code io.synod.http}, {@code io.synod.machines},

@@ -42,7 +42,7 @@ class ConnectionTest
     private final Queue<Runnable> pending = new ArrayDeque<>();
     private final List<SimConnection> connections = new ArrayList<>();
     private final Clients clients = new Clients(new WaitingLog(), loop::add,
-        GatewayConfig.listen(null).withClock(() -> this.nowNs), new ClusterSigns(() -> true, () -> true, () -> 0));
+        GatewayConfig.listen(null).withClock(() -> this.nowNs), new ClusterHealth(() -> true, () -> true, () -> 0));
     private boolean hasLeader = true;
     private long nowNs = 1;
     private int xid;
@@ -330,7 +330,7 @@ class ConnectionTest
         assertEquals(TreeError.OK, errorOf(reader, get("/")));
         final SimConnection late = connect();
         assertNull(answerTo(late, handshake(10_000)));
-        assertEquals(TreeLine.MAX_PENDING, pending.size());
+        assertEquals(TreeChannel.MAX_PENDING, pending.size());
 
         hasLeader = true;
         work();
@@ -364,7 +364,7 @@ class ConnectionTest
     void longChangesOfAllClientsAreLimitedTogether()
     {
         flood(10, 2, 1_000_000);
-        assertEquals(TreeLine.MAX_PENDING_BYTES / 1_000_000 + 1, pending.size());
+        assertEquals(TreeChannel.MAX_PENDING_BYTES / 1_000_000 + 1, pending.size());
     }
 
     @Test

@@ -137,13 +137,13 @@ class HandshakeTest
     void manyClientsThatResumeAtOnceDoNotOverfillTheLog()
     {
         final List<SimConnection> all = new ArrayList<>();
-        for (int i = 0; i < TreeLine.MAX_PENDING + 200; i++)
+        for (int i = 0; i < TreeChannel.MAX_PENDING + 200; i++)
         {
             all.add(first.begin(1, new byte[SessionPasswords.LENGTH]));
         }
         cluster.work();
         all.forEach(connection -> assertNotNull(connection.receive()));
-        assertEquals(TreeLine.MAX_PENDING, first.mostPending);
+        assertEquals(TreeChannel.MAX_PENDING, first.mostPending);
     }
 
     @Test

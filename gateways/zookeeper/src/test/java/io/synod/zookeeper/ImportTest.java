@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xerial.snappy.SnappyOutputStream;
 import picocli.CommandLine;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.machines.MachineLog;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -177,7 +177,7 @@ class ImportTest
             assertTrue(said.startsWith("0\n"), said);
             assertTrue(said.contains("resuming after the " + HALF_DONE + " of "), said);
             assertTrue(said.contains("sessions (1) with ephemeral nodes: " +
-                StatusWords.number(original.ephemeral()) + ", /p"), said);
+                StatusFormat.number(original.ephemeral()) + ", /p"), said);
             assertTrue(said.contains("quotas: 1, /p0"), said);
             final ZooKeeper client = connect(server.port());
             final Map<String, String> found = TreeDump.of(client).withoutSessions(0);

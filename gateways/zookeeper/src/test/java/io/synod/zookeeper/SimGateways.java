@@ -42,7 +42,7 @@ final class SimGateways implements AutoCloseable
         private Gateway()
         {
             clients = new Clients(this, loop::add, GatewayConfig.listen(null).withClock(() -> tree.nowNs() + 1),
-                new ClusterSigns(() -> true, () -> hasLeader, () -> clusterVersion));
+                new ClusterHealth(() -> true, () -> hasLeader, () -> clusterVersion));
             machine.onStart(new SimMember.NoTimers());
             machine.follow(clients.line());
         }

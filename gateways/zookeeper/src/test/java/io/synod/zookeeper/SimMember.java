@@ -69,8 +69,8 @@ final class SimMember
         // Half of the gateways act as if an upgrade were not known to be complete.
         final int version = random.nextBoolean() ? TreeRequest.CURRENT_CLUSTER_VERSION : 2 * random.nextInt(2);
         clients = copy == null ?
-            new Clients(log, loop::add, config, new ClusterSigns(() -> true, this::hearsLeader, () -> version)) :
-            new Clients(copy, loop::add, config, new ClusterSigns(copy::isCurrent, () -> true, () -> version));
+            new Clients(log, loop::add, config, new ClusterHealth(() -> true, this::hearsLeader, () -> version)) :
+            new Clients(copy, loop::add, config, new ClusterHealth(copy::isCurrent, () -> true, () -> version));
         if (copy == null)
         {
             machine.follow(clients.line());

@@ -152,7 +152,7 @@ class ZooKeeperRequestsFuzzTest extends FuzzTarget
     {
         final TreeLog log = new TreeLog();
         final Clients clients = new Clients(log, log.loop::add, GatewayConfig.listen(null),
-            new ClusterSigns(() -> true, () -> true, () -> Integer.MAX_VALUE));
+            new ClusterHealth(() -> true, () -> true, () -> Integer.MAX_VALUE));
         log.machine.onStart(new SimMember.NoTimers());
         log.machine.follow(clients.line());
         final List<SimConnection> connections = List.of(new SimConnection(clients), new SimConnection(clients));

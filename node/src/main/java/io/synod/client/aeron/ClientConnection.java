@@ -15,7 +15,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import io.synod.client.SubscriberCore;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.CommandsStream;
-import io.synod.transport.aeron.FrameTaker;
+import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Sleeper;
@@ -55,8 +55,8 @@ public final class ClientConnection implements AutoCloseable
     private final WaitWatch waits;
     private final long seed = newConnectionId();
     private final FrameInbox answers = new FrameInbox(MAX_REPLIES_LENGTH);
-    private FrameTaker repliesTaker;
-    private FrameTaker commandsTaker;
+    private ControlledFrameHandler repliesTaker;
+    private ControlledFrameHandler commandsTaker;
     private ReplyInbox repliesInbox;
     private CommandsInbox commandsInbox;
     private long openings;
@@ -67,7 +67,7 @@ public final class ClientConnection implements AutoCloseable
     private volatile boolean sharesCommands;
     /** The thread that waits for shared commands; null if there is none. */
     private volatile Thread waiter;
-    /** When the application last polled, or the time by which it will poll again. Read by the caretaker. */
+    /** When the application last polled, or the time by which it will poll again. Read by the background poller. */
     private final AtomicLong attendedNs = new AtomicLong(System.nanoTime());
     /** Null until the first blocking poll. */
     private volatile Sleeper sleeper;
@@ -79,7 +79,7 @@ public final class ClientConnection implements AutoCloseable
     private volatile long connectionId = newConnectionId();
     /** Null without subscriptions, as are the receiver and the stream. */
     private volatile FrameInbox commands;
-    private FrameTaker commandsReceiver;
+    private ControlledFrameHandler commandsReceiver;
     private CommandsStream commandsStream;
     private volatile int commandsStreamId;
 
@@ -323,16 +323,16 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Registers an action that the caretaker calls while the application does not poll.
+     * Registers an action that the background poller calls while the application does not poll.
      *
      * @param tend does the work of a poll without calling a handler, and returns the work count.
      */
     void tendWith(final IntSupplier tend)
     {
-        shared.caretaker().add(this, tend);
+        shared.backgroundPoller().add(this, tend);
     }
 
-    /** Keeps the caretaker away until the given time, because the application's thread is polling. */
+    /** Keeps the background poller away until the given time, because the application's thread is polling. */
     void attendUntil(final long timeNs)
     {
         attendedNs.setOpaque(timeNs);
@@ -389,7 +389,7 @@ public final class ClientConnection implements AutoCloseable
         }
     }
 
-    // Called by the caretaker.
+    // Called by the background poller.
 
     long attendedNs()
     {

@@ -14,8 +14,8 @@ import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 
 /**
- * The outcomes and answers that the {@link Caretaker} has received, kept in order for the application's next poll. Only
- * the caretaker allocates. One thread at a time.
+ * The outcomes and answers that the {@link BackgroundPoller} has received, kept in order for the application's next
+ * poll. Only the background poller allocates. One thread at a time.
  */
 final class DeferredCalls
 {

@@ -5,7 +5,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.transport.aeron.FrameTaker;
+import io.synod.transport.aeron.ControlledFrameHandler;
 
 /**
  * The frames that were received for one connection and are not yet handled. One thread at a time adds frames, and one
@@ -73,7 +73,7 @@ final class FrameInbox
      * Delivers frames in order until one is declined, which is delivered again next time. Frames added meanwhile wait
      * for the next call.
      */
-    int poll(final FrameTaker taker)
+    int poll(final ControlledFrameHandler taker)
     {
         if (offset == limit && hasAdded)
         {

@@ -19,8 +19,8 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.ProducerCore;
+import io.synod.handle.ExclusiveHandle;
 import io.synod.handle.Handle;
-import io.synod.handle.UsedHandle;
 import io.synod.transport.aeron.MemberAddresses;
 
 import static io.synod.client.ClientCore.NO_COMMANDS;
@@ -28,9 +28,9 @@ import static io.synod.client.ClientCore.NO_QUERIES;
 
 /**
  * A connection to the members over Aeron, for commands, queries and administration. The thread that polls it does all
- * its work; the {@link Caretaker} takes over if the application polls rarely. Any thread may close it.
+ * its work; the {@link BackgroundPoller} takes over if the application polls rarely. Any thread may close it.
  */
-public final class RemoteClient extends UsedHandle implements Appender
+public final class RemoteClient extends ExclusiveHandle implements Appender
 {
     private static final int MAX_REQUESTS = 1 << 13;
     private static final int MAX_BYTES = 16 << 20;
@@ -169,7 +169,7 @@ public final class RemoteClient extends UsedHandle implements Appender
         }
     }
 
-    /** Reads state that the caretaker may be changing. */
+    /** Reads state that the background poller may be changing. */
     private long look(final Look look, final long argument)
     {
         final boolean isVisit = !use.isMine() && use.tryVisit();

@@ -23,7 +23,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * A subscription over Aeron. The thread that polls it does all its work; the {@link Caretaker} takes over if the
+ * A subscription over Aeron. The thread that polls it does all its work; the {@link BackgroundPoller} takes over if the
  * application polls rarely. Any thread may close it.
  */
 public final class RemoteSubscription extends WaitingSubscription
@@ -217,7 +217,7 @@ public final class RemoteSubscription extends WaitingSubscription
             return FIRST_NAP_NS;
         }
         connection.unparkOnArrival(Thread.currentThread());
-        // In this order: the caretaker sets hasNews before it takes the new commands.
+        // In this order: the background poller sets hasNews before it takes the new commands.
         if (connection.hasNewCommands() || hasNews || connection.hasFailed() || isClosed())
         {
             return 0;

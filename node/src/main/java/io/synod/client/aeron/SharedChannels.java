@@ -23,7 +23,8 @@ import io.synod.transport.client.RequestEncoder;
  * <p>
  * Whichever connection is polled does the shared work, and puts responses into the other connections' inboxes. A
  * connection that finds another one doing that work does not wait. No application code runs during it, so a blocking
- * handler delays only its own connection. The {@link Caretaker} polls the connections that their application neglects.
+ * handler delays only its own connection. The {@link BackgroundPoller} polls the connections that their application
+ * neglects.
  * <p>
  * If a thread pauses for too long, the media driver drops the Aeron client. Everything is then reopened, and each
  * connection gets a new id, because the members associate the old ids with the old channels.
@@ -35,7 +36,7 @@ public final class SharedChannels
     private final MemberDirectory directory;
     private final WorkTurns turns = new WorkTurns();
     private final WaitDiagnosis diagnosis = new WaitDiagnosis();
-    private final Caretaker caretaker = new Caretaker();
+    private final BackgroundPoller backgroundPoller = new BackgroundPoller();
     private final Sleepers pollers;
 
     /** Held by the thread that does the shared work. Guards the fields below. */
@@ -203,7 +204,7 @@ public final class SharedChannels
         {
             if (connections.count() == 0)
             {
-                // The caretaker may come after the last connection was closed.
+                // The background poller may come after the last connection was closed.
                 return 0;
             }
             if (channels.isOpen() && directory.isCheckDue())
@@ -339,7 +340,7 @@ public final class SharedChannels
     /** The last connection closes the channels. */
     void remove(final ClientConnection connection)
     {
-        caretaker.remove(connection);
+        backgroundPoller.remove(connection);
         working.lock();
         try
         {
@@ -392,9 +393,9 @@ public final class SharedChannels
         return diagnosis;
     }
 
-    Caretaker caretaker()
+    BackgroundPoller backgroundPoller()
     {
-        return caretaker;
+        return backgroundPoller;
     }
 
     Sleepers pollers()

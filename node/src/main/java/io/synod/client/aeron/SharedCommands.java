@@ -7,7 +7,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 import io.synod.transport.aeron.CommandsStream;
-import io.synod.transport.aeron.FrameTaker;
+import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.SubscriptionCredit;
 
@@ -26,7 +26,7 @@ final class SharedCommands
     private static final int MAX_POLLS = 16;
 
     private final LongFunction<ClientConnection> connections;
-    private final FrameTaker taker = this::onFrame;
+    private final ControlledFrameHandler taker = this::onFrame;
     /** Null until the first subscription, and while the channels are closed. */
     private CommandsStream stream;
     private int subscriptions;

@@ -48,7 +48,7 @@ public final class LogFutures implements AutoCloseable
         final Supplier<IdleStrategy> idleStrategies,
         final Runnable refuseIfClosed)
     {
-        this(clients, new OwnThread(idleStrategies), refuseIfClosed, new CallbackThreads());
+        this(clients, new DedicatedThread(idleStrategies), refuseIfClosed, new CallbackThreads());
     }
 
     /**

@@ -15,7 +15,7 @@ import io.synod.catalog.CatalogLink;
 import io.synod.client.aeron.LogRoute;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.Outcome;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -99,7 +99,7 @@ final class CatalogConnection implements CatalogLink
         if (without != MemberSet.EMPTY && !hasLogs)
         {
             log.route().fail(Reason.NAMED_LOGS_DISABLED, "named logs are not enabled: set namedLogs=true on every " +
-                "member, which needs release 0.1.0 or later, and restart " + StatusWords.members(without));
+                "member, which needs release 0.1.0 or later, and restart " + StatusFormat.members(without));
         }
     }
 }

@@ -28,7 +28,7 @@ import io.synod.backup.RestoreMark;
 import io.synod.catalog.ImportSource;
 import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.hosting.HeapBudget;
 import io.synod.journal.DiskStorage;
 import io.synod.logs.LogDirectories;
@@ -185,8 +185,8 @@ final class ReplicaImports implements AutoCloseable
         final long needed = length + length / 8 + SPARE_BYTES;
         if (free < needed)
         {
-            throw new IOException("its disk has " + StatusWords.bytes(free) + " free, and the log needs " +
-                StatusWords.bytes(needed) + ": free some space, and repeat the restore");
+            throw new IOException("its disk has " + StatusFormat.bytes(free) + " free, and the log needs " +
+                StatusFormat.bytes(needed) + ": free some space, and repeat the restore");
         }
     }
 
@@ -196,8 +196,8 @@ final class ReplicaImports implements AutoCloseable
         final long needed = backup.head().snapshot() == null ? 0 : backup.head().snapshot().length();
         if (plan.options().machine().filter("store"::equals).isPresent() && needed > heap.freeForNewLogs())
         {
-            throw new IOException("its heap has " + StatusWords.bytes(heap.freeForNewLogs()) + " free for new logs, " +
-                "and the store needs more than " + StatusWords.bytes(needed) + ": restart it with a larger -Xmx");
+            throw new IOException("its heap has " + StatusFormat.bytes(heap.freeForNewLogs()) + " free for new logs, " +
+                "and the store needs more than " + StatusFormat.bytes(needed) + ": restart it with a larger -Xmx");
         }
     }
 

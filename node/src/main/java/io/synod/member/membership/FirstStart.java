@@ -12,7 +12,7 @@ import io.synod.quorum.Group;
  * they formed the cluster without it, it applies for admission. If the cluster knows it by a lost directory, it stops,
  * or with {@code autoReplace} applies to replace its old self.
  */
-public final class FirstStart implements Beginning
+public final class FirstStart implements StartupPhase
 {
     private final int memberId;
     private final long ownDigest;

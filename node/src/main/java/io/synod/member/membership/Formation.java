@@ -18,7 +18,7 @@ import io.synod.transport.aeron.MemberAddresses;
  * directory is wiped later has a new identity, and must not vote as its old self ({@code docs/internals/protocol.md} 1,
  * [OldIdentity]).
  */
-public final class Formation implements Beginning
+public final class Formation implements StartupPhase
 {
     /** Sends a hello to a member. */
     @FunctionalInterface

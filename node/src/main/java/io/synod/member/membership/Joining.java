@@ -11,7 +11,7 @@ import io.synod.quorum.Group;
  * Applies to a cluster for admission, and starts with the membership in the reply. If the member was admitted earlier,
  * or the membership has changed since formation, the membership comes from a file and no application is sent.
  */
-public final class Joining implements Beginning
+public final class Joining implements StartupPhase
 {
     /** Sends an application to a member. */
     @FunctionalInterface

@@ -53,7 +53,7 @@ public record MembersFile(Path directory)
     private static long[] parse(final Path path, final List<String> lines)
     {
         final int last = lines.size() - 1;
-        if (last < 1 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
+        if (last < 1 || !HEAD.equals(lines.get(0)) || !ChecksummedText.isSealed(lines))
         {
             throw unreadable(path, lines);
         }
@@ -80,7 +80,7 @@ public record MembersFile(Path directory)
         }
         try
         {
-            SealedText.store(directory, NAME, text);
+            ChecksummedText.store(directory, NAME, text);
         }
         catch (final IOException ex)
         {
@@ -93,7 +93,7 @@ public record MembersFile(Path directory)
     {
         final StorageFault fault =
             new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
-        return SealedText.isSealed(lines) ? fault : fault.asDamage();
+        return ChecksummedText.isSealed(lines) ? fault : fault.asDamage();
     }
 
     static StorageFault notWritten(final Path directory, final String name, final IOException reason)

@@ -58,7 +58,7 @@ public record MembershipFile(Path directory)
     private static KnownMembers parse(final Path path, final List<String> lines)
     {
         final int last = lines.size() - 1;
-        if (last < 4 || !HEAD.equals(lines.get(0)) || !SealedText.isSealed(lines))
+        if (last < 4 || !HEAD.equals(lines.get(0)) || !ChecksummedText.isSealed(lines))
         {
             throw MembersFile.unreadable(path, lines);
         }
@@ -105,7 +105,7 @@ public record MembershipFile(Path directory)
     {
         try
         {
-            SealedText.store(directory, NAME, textOf(members));
+            ChecksummedText.store(directory, NAME, textOf(members));
             return null;
         }
         catch (final IOException refused)

@@ -26,7 +26,7 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.Admissions;
-import io.synod.transport.Greetings;
+import io.synod.transport.HelloInbox;
 import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberChange;
@@ -37,7 +37,7 @@ import io.synod.transport.client.MemberOrder;
  * replace voters, and writes each new membership to its file. The safety rules are in the core
  * ({@code docs/internals/protocol-membership.md} 11).
  */
-public final class MembershipManager implements Admissions, Greetings
+public final class MembershipManager implements Admissions, HelloInbox
 {
     private static final long INTERVAL_NS = 1_000_000_000L;
 
@@ -91,7 +91,7 @@ public final class MembershipManager implements Admissions, Greetings
         final MemberConfig config,
         final Replica replica,
         final PeerChannels peers,
-        final StrangerMessages strangers,
+        final BootstrapSenders strangers,
         final KnownMembers begun,
         final BooleanSupplier hasOlderMember,
         final LongSupplier oldSpeakers,

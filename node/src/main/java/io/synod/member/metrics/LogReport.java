@@ -6,7 +6,7 @@ import java.util.List;
 import io.synod.journal.MappedJournal;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
-import io.synod.retention.LogKeeper;
+import io.synod.retention.RetentionManager;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
 
@@ -15,7 +15,7 @@ public final class LogReport
 {
     private final Replica replica;
     private final MappedJournal journal;
-    private final LogKeeper keeper;
+    private final RetentionManager keeper;
     private final SnapshotStore store;
     private final MemberMetrics metrics;
     private final Entry entry = new Entry();
@@ -25,7 +25,7 @@ public final class LogReport
     public LogReport(
         final Replica replica,
         final MappedJournal journal,
-        final LogKeeper keeper,
+        final RetentionManager keeper,
         final SnapshotStore store,
         final MemberMetrics metrics)
     {

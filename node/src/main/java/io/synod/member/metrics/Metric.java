@@ -42,7 +42,8 @@ public enum Metric
     FREE_BYTES("freeBytes: Free space on the disk of the data directory.", Unit.BYTES),
     DISK_GROWTH("diskGrowth: Growth of the journal and snapshots, in bytes per second.", Unit.BYTES_PER_SECOND),
     LOW_WATER("lowWater: Free space below which the disk is considered nearly full.", Unit.BYTES),
-    LOG_HOLD("logHold: Why the log is not being truncated, as a code of LogHold; 0 if nothing prevents it."),
+    LOG_HOLD("logHold: Why the log is not being truncated, as a code of TruncationBlocker; " +
+        "0 if nothing prevents it."),
     HEARS("hears: 1 for each member from which this member receives heartbeats.", Unit.MEMBERS),
     REFUSED_DATAGRAMS("refusedDatagrams: Datagrams rejected as unauthenticated, altered or replayed.", Unit.TOTAL),
     MEMBERS("members: 1 for each member of the cluster.", Unit.MEMBERS),

@@ -15,13 +15,13 @@ import io.synod.member.config.MemberConfig;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.BackupSender;
-import io.synod.retention.LogKeeper;
 import io.synod.retention.RetentionConfig;
-import io.synod.retention.SnapshotCourier;
+import io.synod.retention.RetentionManager;
 import io.synod.retention.SnapshotMailbox;
 import io.synod.retention.SnapshotSections;
 import io.synod.retention.SnapshotSource;
-import io.synod.retention.SnapshotTurns;
+import io.synod.retention.SnapshotThrottle;
+import io.synod.retention.SnapshotTransfer;
 import io.synod.role.Limits;
 import io.synod.session.LogState;
 import io.synod.snapshot.DiskSnapshotStorage;
@@ -44,7 +44,7 @@ public final class MemberSnapshots implements AutoCloseable
     public final SnapshotStore store;
     private final SnapshotMailbox mailbox = new SnapshotMailbox();
     public final SnapshotThreads.Lane writer;
-    private final SnapshotTurns turns;
+    private final SnapshotThrottle turns;
     /** The last sequence that the application has released. */
     public final AtomicLong released = new AtomicLong();
 
@@ -68,9 +68,9 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /** Creates the courier, for the thread that may block on the disk. */
-    public SnapshotCourier newCourier(final boolean hasMachine)
+    public SnapshotTransfer newCourier(final boolean hasMachine)
     {
-        return new SnapshotCourier(store, mailbox, hasMachine, reports);
+        return new SnapshotTransfer(store, mailbox, hasMachine, reports);
     }
 
     /** Creates the backup sender, for the thread that may block on the disk. */
@@ -113,7 +113,7 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /** Creates the log keeper, for the replica thread. */
-    public LogKeeper newKeeper(
+    public RetentionManager newKeeper(
         final RetentionConfig retention,
         final Replica replica,
         final MappedJournal journal,
@@ -121,9 +121,9 @@ public final class MemberSnapshots implements AutoCloseable
         final PeerIdentity identity,
         final FrameSink peers)
     {
-        final LogKeeper keeper = new LogKeeper(
+        final RetentionManager keeper = new RetentionManager(
             retention,
-            new LogKeeper.Parts(replica, new KeptJournal(journal, new Entry()), machine, store, mailbox,
+            new RetentionManager.Parts(replica, new TruncatableJournal(journal, new Entry()), machine, store, mailbox,
                 new SnapshotEncoder(identity, peers), writer, reports),
             config.replica().timing().leaderTimeoutNs());
         keeper.share(turns);

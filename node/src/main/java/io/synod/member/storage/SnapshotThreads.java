@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.synod.retention.SnapshotTurns;
+import io.synod.retention.SnapshotThrottle;
 import io.synod.retention.SnapshotWork;
 import io.synod.runtime.FlightEvents;
 import io.synod.transport.aeron.Daemon;
@@ -27,7 +27,7 @@ public final class SnapshotThreads
 
     private static final long PATIENCE_MS = TimeUnit.SECONDS.toMillis(5);
 
-    final SnapshotTurns turns = new SnapshotTurns();
+    final SnapshotThrottle turns = new SnapshotThrottle();
     private final Daemon threads;
     private final Deque<Job> waiting = new ArrayDeque<>();
     private final List<Job> running = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class SnapshotThreads
         {
             final Job job = waiting.element();
             job.thread = threads.newThread(job::run);
-            job.watch = new CallWatch(job.thread, "the state machine's snapshot", job.lane.reports, nowNs);
+            job.watch = new StuckCallDetector(job.thread, "the state machine's snapshot", job.lane.reports, nowNs);
             job.thread.start();
             running.add(waiting.remove());
         }
@@ -87,7 +87,7 @@ public final class SnapshotThreads
         private final Runnable work;
         /** Null while the job is queued, as is the watch. */
         private Thread thread;
-        private CallWatch watch;
+        private StuckCallDetector watch;
 
         Job(final Lane lane, final Runnable work)
         {

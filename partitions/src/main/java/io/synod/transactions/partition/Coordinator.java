@@ -4,7 +4,7 @@ package io.synod.transactions.partition;
 import java.util.List;
 
 import io.synod.support.FieldWriter;
-import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
@@ -23,7 +23,7 @@ final class Coordinator
     private final OutcomeTable outcomes;
     private final Participant participant;
     private final Siblings siblings;
-    private final Ruling committed;
+    private final PartitionVerdict committed;
 
     Coordinator(
         final LockTable locks, final OutcomeTable outcomes, final Participant participant, final Siblings siblings)
@@ -35,15 +35,15 @@ final class Coordinator
         committed = own(Verdict.OK);
     }
 
-    private Ruling own(final Verdict verdict)
+    private PartitionVerdict own(final Verdict verdict)
     {
-        return new Ruling(verdict, siblings.self);
+        return new PartitionVerdict(verdict, siblings.self);
     }
 
-    Ruling onCommit(final CommitRequest request, final long timeNs)
+    PartitionVerdict onCommit(final CommitRequest request, final long timeNs)
     {
         request.seen().forEach(outcomes::forget);
-        final Ruling known = outcomeOf(request.id());
+        final PartitionVerdict known = outcomeOf(request.id());
         if (known.verdict() != Verdict.UNKNOWN)
         {
             return known;
@@ -67,13 +67,13 @@ final class Coordinator
         return committed;
     }
 
-    private Ruling prepare(final CommitRequest request, final long timeNs)
+    private PartitionVerdict prepare(final CommitRequest request, final long timeNs)
     {
         for (final TxnPart part : request.others())
         {
             if (!siblings.hasRoom(part.partition()))
             {
-                return new Ruling(Verdict.BUSY, part.partition());
+                return new PartitionVerdict(Verdict.BUSY, part.partition());
             }
         }
         final Prepared txn = new Prepared(request.id(), request.ticket(), siblings.self, timeNs, request.own());
@@ -101,7 +101,7 @@ final class Coordinator
         if (vote != Verdict.OK)
         {
             txn.participants.remove(Integer.valueOf(from));
-            decide(txn, new Ruling(vote, from));
+            decide(txn, new PartitionVerdict(vote, from));
         }
         else if (txn.awaited.isEmpty())
         {
@@ -119,12 +119,12 @@ final class Coordinator
         {
             if (txn.coordinator == siblings.self && timeNs - txn.sinceNs >= VOTE_TIMEOUT_NS)
             {
-                decide(txn, new Ruling(Verdict.NO_VOTE, txn.waitsFor().get(0)));
+                decide(txn, new PartitionVerdict(Verdict.NO_VOTE, txn.waitsFor().get(0)));
             }
         }
     }
 
-    private void decide(final Prepared txn, final Ruling ruling)
+    private void decide(final Prepared txn, final PartitionVerdict ruling)
     {
         final boolean isCommitted = ruling.verdict() == Verdict.OK;
         outcomes.put(txn.id, ruling);
@@ -146,9 +146,9 @@ final class Coordinator
         participant.finish(txn, isCommitted);
     }
 
-    Ruling outcomeOf(final Stamp id)
+    PartitionVerdict outcomeOf(final Stamp id)
     {
-        final Ruling ruling = outcomes.get(id);
+        final PartitionVerdict ruling = outcomes.get(id);
         return ruling != null ? ruling : own(locks.get(id) != null ? Verdict.PENDING : Verdict.UNKNOWN);
     }
 
@@ -156,7 +156,7 @@ final class Coordinator
      * Returns a transaction's outcome. An unknown transaction may still arrive, so it is recorded as aborted before
      * that is reported.
      */
-    Ruling resolve(final Stamp id, final long timeNs)
+    PartitionVerdict resolve(final Stamp id, final long timeNs)
     {
         if (outcomeOf(id).verdict() == Verdict.UNKNOWN && !OutcomeTable.isExpired(id, timeNs))
         {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
-import io.synod.transactions.protocol.Ruling;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Stamp;
 
 /**
@@ -22,7 +22,7 @@ final class OutcomeTable
     /** Bounds the time that one command takes. */
     private static final int EXPIRED_AT_ONCE = 16;
 
-    private final NavigableMap<Stamp, Ruling> byId = new TreeMap<>();
+    private final NavigableMap<Stamp, PartitionVerdict> byId = new TreeMap<>();
 
     static boolean isFresh(final Stamp id, final long timeNs)
     {
@@ -39,12 +39,12 @@ final class OutcomeTable
         return byId.size();
     }
 
-    Ruling get(final Stamp id)
+    PartitionVerdict get(final Stamp id)
     {
         return byId.get(id);
     }
 
-    void put(final Stamp id, final Ruling ruling)
+    void put(final Stamp id, final PartitionVerdict ruling)
     {
         byId.put(id, ruling);
     }
@@ -74,7 +74,7 @@ final class OutcomeTable
     void read(final FieldReader in)
     {
         byId.clear();
-        in.readAll(from -> Map.entry(Stamp.read(from), Ruling.read(from)))
+        in.readAll(from -> Map.entry(Stamp.read(from), PartitionVerdict.read(from)))
             .forEach(entry -> byId.put(entry.getKey(), entry.getValue()));
     }
 }

@@ -18,9 +18,9 @@ import io.synod.store.Store;
 import io.synod.store.StoreMachine;
 import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
+import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.ReadPoint;
-import io.synod.transactions.protocol.Ruling;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
@@ -172,10 +172,10 @@ final class PartitionMachine implements MessagingMachine
 
     private FieldWriter begin(final Verdict verdict, final long timeNs)
     {
-        return begin(new Ruling(verdict, siblings.self), timeNs);
+        return begin(new PartitionVerdict(verdict, siblings.self), timeNs);
     }
 
-    private FieldWriter begin(final Ruling ruling, final long timeNs)
+    private FieldWriter begin(final PartitionVerdict ruling, final long timeNs)
     {
         ruling.write(out.clear());
         return out.writeLong(timeNs);

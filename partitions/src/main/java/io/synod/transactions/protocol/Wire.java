@@ -8,7 +8,8 @@ import io.synod.support.FieldWriter;
 
 /**
  * The kinds of request and message, each followed by the fields named here. The kinds of request do not overlap with
- * the store's, whose queries a partition also serves. A reply starts with a {@link Ruling} and the replicated time.
+ * the store's, whose queries a partition also serves. A reply starts with a {@link PartitionVerdict} and the replicated
+ * time.
  */
 public final class Wire
 {

@@ -31,7 +31,8 @@ final class ExpiryMutants
         Mutant.of("The age overrides named subscriptions", "I15", "retention/Truncation.java",
             "Math.max(replica.snapshots().unneededThrough(throughSlot), lastSlotBefore(held, throughSlot));",
             "throughSlot;"),
-        Mutant.of("Commands expire behind a snapshot that was not read back", "I10", "retention/SnapshotCover.java",
+        Mutant.of(
+        "Commands expire behind a snapshot that was not read back", "I10", "retention/TruncationSnapshot.java",
             " && snapshots.get(0).equals(verified))\n        {\n            return verified.head().slot();",
             ")\n        {\n            return snapshots.get(0).head().slot();"),
         Mutant.of("The cap yields to the other options", "E2", "retention/Truncation.java",

@@ -18,7 +18,7 @@ final class FullDiskMutants
         Mutant.of("A full log waits until a snapshot is due", "11 V2", "retention/FullDisk.java",
             "return taker.startInPlaceOfOlder(soundSlot) ? 1 : 0;",
             "return 0;"),
-        Mutant.of("New files take the room that the next snapshot needs", "11 V2", "retention/LogKeeper.java",
+        Mutant.of("New files take the room that the next snapshot needs", "11 V2", "retention/RetentionManager.java",
             "            log.leave(needed);\n",
             "")
             .and("snapshot/SnapshotReserve.java",

@@ -16,7 +16,7 @@ final class IdleMutants
     private static final String LINK = "role/StandingLink.java";
     private static final String LINKS = "role/StandingLinks.java";
     private static final String HEARTBEATS = "replica/Heartbeats.java";
-    private static final String REST = "replica/Rest.java";
+    private static final String REST = "replica/IdleDeadline.java";
     private static final String TASK = "logs/SleepingTask.java";
     private static final String REPLICAS = "logs/SleepingReplicas.java";
     /** The rare seeds have their schedules only if fetched entries that arrive early are dropped, which is safe. */

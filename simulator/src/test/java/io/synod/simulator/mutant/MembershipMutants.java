@@ -21,7 +21,7 @@ final class MembershipMutants
         Mutant.of("Quorums of two memberships need not meet", "11 Meet; I8", "replica/MembershipRules.java",
             "if (!group.membership().meets(next))",
             "if (next.epoch() < 0)"),
-        Mutant.of("A removed member stops before the others know", "11 Farewell", "replica/Farewell.java",
+        Mutant.of("A removed member stops before the others know", "11 Farewell", "replica/RemovalShutdown.java",
             "        return step.nowNs() - knownSinceNs >= patienceNs;\n",
             "        return true;\n")
             .and("if (!isRemoved() || !isKnown())", "if (!isRemoved())"),

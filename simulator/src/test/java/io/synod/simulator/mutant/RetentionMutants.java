@@ -47,10 +47,10 @@ final class RetentionMutants
             "            isOpen = false;\n"),
 
         // Truncation.
-        Mutant.of("The log is truncated behind the newest snapshot", "I10", "retention/LogKeeper.java",
+        Mutant.of("The log is truncated behind the newest snapshot", "I10", "retention/RetentionManager.java",
             "snapshots.get(SnapshotTaker.SNAPSHOTS_KEPT - 1).head().slot()",
             "snapshots.get(0).head().slot()"),
-        Mutant.of("The log is truncated behind a single snapshot", "I10", "retention/LogKeeper.java",
+        Mutant.of("The log is truncated behind a single snapshot", "I10", "retention/RetentionManager.java",
             "if (snapshots.size() < SnapshotTaker.SNAPSHOTS_KEPT)",
             "if (snapshots.isEmpty())")
             .and("snapshots.get(SnapshotTaker.SNAPSHOTS_KEPT - 1).head().slot()",

@@ -53,13 +53,13 @@ final class StorageMutants
 
         // Names.
         Mutant.of("The directory is not forced after a segment has got its name", "names; history 37",
-            "journal/SegmentMaker.java",
+            "journal/SegmentAllocator.java",
             "            storage.forceDirectory();\n",
             ""),
         Mutant.of("A start does not force the names it finds", "names; history 37", "journal/JournalDirectory.java",
             "        storage.forceDirectory();\n        final Identity",
             "        final Identity"),
-        Mutant.of("A segment gets its name before its header is forced", "names", "journal/SegmentMaker.java",
+        Mutant.of("A segment gets its name before its header is forced", "names", "journal/SegmentAllocator.java",
             "        making.finish();\n",
             ""),
 
@@ -77,7 +77,7 @@ final class StorageMutants
             "final boolean isBehindDurable = true;")
             .and("if (tailPosition < durablePosition)", "if (false)"),
         Mutant.of("A header may be there before its body, though records are not forced", "torn or corrupt",
-            "journal/RecordDraft.java",
+            "journal/RecordBuffer.java",
             "if (isHeaderLast && length",
             "if (length < 0 && length"),
         Mutant.of("Records that are missing at the end are not missed", "torn or corrupt; history 35",
@@ -164,16 +164,16 @@ final class StorageMutants
         Mutant.of("Files are removed before the mark is forced", "truncation", "journal/Mark.java",
             "        isWhole = false;\n        store();\n        store();\n        if (isForced)\n",
             "        isWhole = false;\n        store();\n        store();\n        if (isWhole)\n"),
-        Mutant.of("The journal begins at a record that is not durable", "truncation", "journal/CutPoints.java",
+        Mutant.of("The journal begins at a record that is not durable", "truncation", "journal/TruncationPoints.java",
             " &&\n                fields.getLong(i * FIELDS + END) <= durablePosition;",
             ";"),
-        Mutant.of("A slot is truncated that is still needed", "truncation; I10", "journal/CutPoints.java",
+        Mutant.of("A slot is truncated that is still needed", "truncation; I10", "journal/TruncationPoints.java",
             "lastSlot(i) <= throughSlot && basePosition(i)",
             "basePosition(i)"),
         Mutant.of("Records of truncated slots come back", "truncation", "journal/Replayer.java",
             "        this.isBegun = !isTruncated;\n",
             "        this.isBegun = true;\n"),
-        Mutant.of("A file that is used again keeps old records", "truncation; zeros", "journal/SegmentMaker.java",
+        Mutant.of("A file that is used again keeps old records", "truncation; zeros", "journal/SegmentAllocator.java",
             "        if (!making.isFilled())\n",
             "        if (!making.isFilled() && segments.firstPosition() == 0)\n"));
 

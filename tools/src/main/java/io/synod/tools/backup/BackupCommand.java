@@ -31,10 +31,10 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.Mistakes;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 
 /** Copies the logs of a running cluster into a file, a directory or a stream. */
@@ -197,7 +197,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         }
         if (answers.isEmpty())
         {
-            return complain(Silence.probe(config).causeOr(
+            return complain(TimeoutDiagnosis.probe(config).causeOr(
                 "no member of " + config.members() + " responds; run 'synod doctor' to find the cause"),
                 Exit.UNREACHABLE);
         }
@@ -220,7 +220,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
                 return isPiped() ? writeStream(backup, to) : writeDirectory(backup, to);
             }
             final BackupSet set = backup.copyTo(id -> to.single);
-            return report(backup, set, BackupWords.describe(backup.mainSummary()), to.folder, to.target);
+            return report(backup, set, BackupMessages.describe(backup.mainSummary()), to.folder, to.target);
         }
     }
 
@@ -256,7 +256,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         final PrintWriter messages = isPiped() ? commandLine().getErr() : out();
         messages.println(nameOf(written) + ": " + contents);
         messages.flush();
-        BackupWords.gapsIn(set).forEach(gap -> complain("warning: in this backup, " + gap.problem()));
+        BackupMessages.gapsIn(set).forEach(gap -> complain("warning: in this backup, " + gap.problem()));
         if (set.isComplete())
         {
             backup.confirm();

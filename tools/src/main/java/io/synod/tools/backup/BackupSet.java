@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 import io.synod.LogOptions;
 import io.synod.backup.Restore;
-import io.synod.diagnosis.StatusWords;
-import io.synod.member.membership.SealedText;
+import io.synod.diagnosis.StatusFormat;
+import io.synod.member.membership.ChecksummedText;
 
 /**
  * The manifest of a backup of several logs. A directory holds it as the file {@code manifest}, next to the file
@@ -149,7 +149,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
 
     void write(final Path directory) throws IOException
     {
-        SealedText.store(directory, MANIFEST, new StringBuilder(text()));
+        ChecksummedText.store(directory, MANIFEST, new StringBuilder(text()));
     }
 
     /** The manifest without its checksum. */
@@ -185,7 +185,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
     {
         final Path file = directory.resolve(MANIFEST);
         final List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-        final boolean isSealed = lines.size() >= 2 && SealedText.isSealed(lines);
+        final boolean isSealed = lines.size() >= 2 && ChecksummedText.isSealed(lines);
         return parse(file.toString(), isSealed ? lines.subList(0, lines.size() - 1) : List.of());
     }
 
@@ -261,8 +261,8 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
     public String describe(final long length)
     {
         final int named = namedLogs().size();
-        return (hasMainLog() ? "the main log and " : "") + StatusWords.number(named) +
+        return (hasMainLog() ? "the main log and " : "") + StatusFormat.number(named) +
             (named == 1 ? " named log" : " named logs") + " of " + Instant.ofEpochMilli(writtenMs) + ", " +
-            StatusWords.bytes(length);
+            StatusFormat.bytes(length);
     }
 }

@@ -247,7 +247,7 @@ final class ClusterBackup implements AutoCloseable
         if (!others.isEmpty())
         {
             messages.accept("copied from other members, because member " + settings.from + " has no usable replica: " +
-                BackupWords.some(others));
+                BackupMessages.some(others));
         }
     }
 

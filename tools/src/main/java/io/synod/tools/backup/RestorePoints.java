@@ -106,7 +106,7 @@ public final class RestorePoints
             logs.stream().map(BackupSet.Log::name).filter(other -> other.startsWith(name + "/")).toList();
         return logs.stream().filter(log -> log.name().equals(name)).findFirst().orElseThrow(() -> new ConfigException(
             "--through: the backup lacks " + BackupSet.titleOf(name) + (parts.isEmpty() ?
-                ": 'synod restore --check' lists its logs" : ": name one of " + BackupWords.some(parts))));
+                ": 'synod restore --check' lists its logs" : ": name one of " + BackupMessages.some(parts))));
     }
 
     private void check(final BackupSet.Log log, final long sequence) throws IOException

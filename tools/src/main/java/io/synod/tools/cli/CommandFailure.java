@@ -34,7 +34,8 @@ public final class CommandFailure extends RuntimeException
         }
         catch (final TimeoutException ex)
         {
-            throw new CommandFailure(Silence.probe(config).causeOr("the catalog of named logs gave no result within " +
+            throw new CommandFailure(
+                TimeoutDiagnosis.probe(config).causeOr("the catalog of named logs gave no result within " +
                 TimeOption.text(timeoutNs) + "; run 'synod doctor' to find the cause"), Exit.UNREACHABLE);
         }
         catch (final ExecutionException ex)

@@ -57,7 +57,7 @@ public abstract class LogsTool extends ToolCommand implements Callable<Integer>
             return switch (ex.reason())
             {
                 case TIMED_OUT, UNREACHABLE, NO_LEADER ->
-                    complain(Silence.probe(config).causeOr(ex.getMessage()), Exit.UNREACHABLE);
+                    complain(TimeoutDiagnosis.probe(config).causeOr(ex.getMessage()), Exit.UNREACHABLE);
                 case NOT_PERMITTED -> complain(ex.getMessage(), Exit.USAGE);
                 default -> complain(ex.getMessage());
             };

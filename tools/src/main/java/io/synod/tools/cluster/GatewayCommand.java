@@ -192,7 +192,7 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
         }
 
         @Override
-        public void onListening(final GatewayKind listening, final String endpoint, final NodeLines log)
+        public void onListening(final GatewayKind listening, final String endpoint, final NodeLogFormat log)
         {
             if (listening != kind)
             {

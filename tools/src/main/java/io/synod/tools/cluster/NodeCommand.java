@@ -180,7 +180,7 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
             }
 
             @Override
-            public void onListening(final GatewayKind kind, final String endpoint, final NodeLines log)
+            public void onListening(final GatewayKind kind, final String endpoint, final NodeLogFormat log)
             {
                 log.sayListening(kind, endpoint);
             }

@@ -43,7 +43,7 @@ final class Server
         ServerOptions readOptions();
 
         /** Reports that a gateway accepts connections. */
-        void onListening(GatewayKind kind, String endpoint, NodeLines log);
+        void onListening(GatewayKind kind, String endpoint, NodeLogFormat log);
 
         /** Whether the member only exists for a first try, and so is not announced in the log. */
         default boolean isTrial()
@@ -70,7 +70,7 @@ final class Server
     private final Thread stopHook = new Thread(this::onExit, "synod-stop");
     /** The options as they were at startup. */
     private ServerOptions options;
-    private NodeLines lines;
+    private NodeLogFormat lines;
     /** The member or the client; null until it has started. */
     private volatile OrderedLog log;
     private volatile int exitCode = Exit.OK;
@@ -129,7 +129,7 @@ final class Server
             }
         }
         final NodeSetup member = options.member();
-        lines = new NodeLines(
+        lines = new NodeLogFormat(
             member == null ? "gateway" : "member " + member.config().memberId(), logWriter, Clock.systemUTC());
         lines.takeLog();
         log = member == null ? SynodClient.connect(options.client()) : launch(member);

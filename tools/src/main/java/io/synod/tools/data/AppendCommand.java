@@ -22,9 +22,9 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.Output;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 
 /** Appends lines as commands. */
@@ -87,7 +87,7 @@ public final class AppendCommand extends ToolCommand implements Callable<Integer
         {
             final Appender appender = log.of(client, config, timeoutNs).newAppender();
             final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
-                timeoutNs, stop::isAsked, () -> Silence.probe(config));
+                timeoutNs, stop::isAsked, () -> TimeoutDiagnosis.probe(config));
             final int exitCode = run.run();
             if (lines.problem() != null)
             {

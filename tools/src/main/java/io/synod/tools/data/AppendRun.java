@@ -18,8 +18,8 @@ import io.synod.Acknowledged;
 import io.synod.Appender;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LineFeed;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 
 /** Appends lines until they end, one is refused, or nothing is acknowledged for a timeout. One thread. */
 final class AppendRun implements AckHandler
@@ -44,7 +44,7 @@ final class AppendRun implements AckHandler
     private final PrintWriter err;
     private final long timeoutNs;
     private final BooleanSupplier isStopped;
-    private final Supplier<Silence> silence;
+    private final Supplier<TimeoutDiagnosis> silence;
     private final Latencies latencies = new Latencies();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -75,7 +75,7 @@ final class AppendRun implements AckHandler
         final PrintWriter err,
         final long timeoutNs,
         final BooleanSupplier isStopped,
-        final Supplier<Silence> silence)
+        final Supplier<TimeoutDiagnosis> silence)
     {
         this.appender = appender;
         this.lines = lines;

@@ -13,15 +13,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.NamedPosition;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.status.StatusJson;
 import io.synod.transport.keys.KeyFile;
@@ -147,8 +147,8 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         {
             out.println(String.format(ROW, "name", "next", "behind", "saved"));
             all.forEach(position -> out.println(String.format(ROW, position.name(),
-                StatusWords.number(position.nextSequence()), StatusWords.number(position.behind()),
-                StatusWords.duration(Math.max(0, position.savedAgo().toSeconds())) + " ago")));
+                StatusFormat.number(position.nextSequence()), StatusFormat.number(position.behind()),
+                StatusFormat.duration(Math.max(0, position.savedAgo().toSeconds())) + " ago")));
         }
         out.flush();
         return Exit.OK;
@@ -184,7 +184,7 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
 
     private int giveUp(final ClusterAdmin admin, final String hint)
     {
-        return complain(Silence.probe(admin.config()).causeOr(hint), Exit.UNREACHABLE);
+        return complain(TimeoutDiagnosis.probe(admin.config()).causeOr(hint), Exit.UNREACHABLE);
     }
 
     private int unknown(final String name)

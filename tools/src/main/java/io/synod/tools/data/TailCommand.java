@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.Start;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
@@ -22,10 +22,10 @@ import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.Output;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.SinceOption;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 
 /** Prints the commands of the log. */
@@ -118,13 +118,13 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
             if (endSequence < 0)
             {
                 final String hint = "no member of " + config.members() + " responds; run 'synod doctor' to find the " +
-                    "cause. Keys: " + StatusWords.perhaps(config.transport().keys());
-                return complain(Silence.probe(config).causeOr(hint), Exit.UNREACHABLE);
+                    "cause. Keys: " + StatusFormat.perhaps(config.transport().keys());
+                return complain(TimeoutDiagnosis.probe(config).causeOr(hint), Exit.UNREACHABLE);
             }
             final int exitCode = print(config, fromSequence, endSequence, stop);
             if (exitCode != Exit.OK)
             {
-                Silence.probe(config).cause().ifPresent(this::complain);
+                TimeoutDiagnosis.probe(config).cause().ifPresent(this::complain);
             }
             return exitCode;
         }

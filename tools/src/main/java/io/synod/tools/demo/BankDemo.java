@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 import io.synod.LogOptions;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.serializability.Access;
@@ -100,7 +100,7 @@ final class BankDemo
             throw new ExecutionException(new IllegalStateException("--dir already has a bank: use an empty directory"));
         }
         await(store.transactAsync(ACCOUNTS::open));
-        screen.say(ACCOUNTS.count() + " accounts in 4 partitions hold " + StatusWords.number(ACCOUNTS.total()) +
+        screen.say(ACCOUNTS.count() + " accounts in 4 partitions hold " + StatusFormat.number(ACCOUNTS.total()) +
             ". Each transaction moves money, and reads or appends to lists that reveal its order.");
         clients.forEach(BankClient::start);
     }
@@ -157,8 +157,8 @@ final class BankDemo
             }
             if (tickNs != 0 && nowNs - tickNs >= SECOND_NS)
             {
-                screen.line(nowNs, StatusWords.number(committed) + " committed  " +
-                    StatusWords.number((committed - committedAtTick) * SECOND_NS / (nowNs - tickNs)) + "/s");
+                screen.line(nowNs, StatusFormat.number(committed) + " committed  " +
+                    StatusFormat.number((committed - committedAtTick) * SECOND_NS / (nowNs - tickNs)) + "/s");
                 tickNs = nowNs;
                 committedAtTick = committed;
             }
@@ -203,8 +203,8 @@ final class BankDemo
         }
         final long total = await(store.transactAsync(ACCOUNTS::sum));
         final Report report = Serializability.checkStrict(history.transactions());
-        screen.say(DemoScreen.bold("total: " + StatusWords.number(total) + (total == ACCOUNTS.total() ?
-            ", exactly as at the start" : " instead of " + StatusWords.number(ACCOUNTS.total()))));
+        screen.say(DemoScreen.bold("total: " + StatusFormat.number(total) + (total == ACCOUNTS.total() ?
+            ", exactly as at the start" : " instead of " + StatusFormat.number(ACCOUNTS.total()))));
         screen.say(DemoScreen.bold("history: " + report.description()));
         return total == ACCOUNTS.total() && report.isValid();
     }

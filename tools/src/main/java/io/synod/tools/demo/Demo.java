@@ -12,7 +12,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
@@ -160,8 +160,8 @@ final class Demo
     {
         final Ledger ledger = load.ledger;
         screen.say("");
-        screen.say("commands      " + StatusWords.number(ledger.offered()) + " offered, " +
-            StatusWords.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
+        screen.say("commands      " + StatusFormat.number(ledger.offered()) + " offered, " +
+            StatusFormat.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
         screen.say("latency       " + load.ofAll.full() +
             (plan.isKillWanted ? " (including the fail-over)" : ""));
         if (plan.isKillWanted)
@@ -187,7 +187,7 @@ final class Demo
             final long[] offloaded = links.stream().mapToLong(LinkStatus::offloadedBytes)
                 .filter(bytes -> bytes != LinkStatus.NO_OFFLOAD).toArray();
             screen.say("network       Ethernet MTU; UDP offload is " + (offloaded.length == 0 ? "off" :
-                "on, and sent " + StatusWords.bytes(Arrays.stream(offloaded).sum()) + " in bursts between members"));
+                "on, and sent " + StatusFormat.bytes(Arrays.stream(offloaded).sum()) + " in bursts between members"));
         }
     }
 
@@ -216,17 +216,17 @@ final class Demo
             }
             final String digest = check.digest();
             digests.add(digest);
-            screen.say("member " + member.memberId + "      " + StatusWords.number(check.read()) +
+            screen.say("member " + member.memberId + "      " + StatusFormat.number(check.read()) +
                 " commands, sequences " + check.fromSequence() + " to " + endSequence + ", digest " + digest +
-                "; of the acknowledged " + StatusWords.number(check.acknowledged()) + " each once, at its sequence");
+                "; of the acknowledged " + StatusFormat.number(check.acknowledged()) + " each once, at its sequence");
         }
         if (digests.stream().distinct().count() != 1)
         {
             throw new Failure("the members hold different orders: digests " + digests);
         }
         screen.say(DemoScreen.bold("OK: all " + cluster.all.size() + " members hold the same " +
-            StatusWords.number(endSequence - ledgerStart(ledger) + 1) + " commands in the same order, and all " +
-            StatusWords.number(ledger.acknowledged()) + " acknowledged ones are in it exactly once"));
+            StatusFormat.number(endSequence - ledgerStart(ledger) + 1) + " commands in the same order, and all " +
+            StatusFormat.number(ledger.acknowledged()) + " acknowledged ones are in it exactly once"));
     }
 
     private static long ledgerStart(final Ledger ledger)

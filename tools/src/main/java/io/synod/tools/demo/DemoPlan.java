@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.data.Pacer;
@@ -71,9 +71,9 @@ final class DemoPlan
         pipedLines = isPiped && lines.isRead() ? lines.waiting() : 0;
         if (lines == null || lines.isEnded())
         {
-            return new MadeCommands();
+            return new GeneratedCommands();
         }
-        piped = new PipedCommands(lines, isPiped ? null : new MadeCommands());
+        piped = new PipedCommands(lines, isPiped ? null : new GeneratedCommands());
         return piped;
     }
 
@@ -113,7 +113,7 @@ final class DemoPlan
                 " a second for " + seconds + " s" + (piped == null ? "" : ", until lines are piped in");
         }
         return pipedLines == 0 ? "the lines that are piped in, as they come, for " + seconds + " s" :
-            "the " + StatusWords.number(pipedLines) + " lines that are piped in" +
+            "the " + StatusFormat.number(pipedLines) + " lines that are piped in" +
                 (wantedRate > 0 ? ", " + Math.round(wantedRate) + " a second" : ", spread over " + seconds + " s");
     }
 

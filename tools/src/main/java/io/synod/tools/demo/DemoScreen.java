@@ -7,7 +7,7 @@ import java.util.StringJoiner;
 
 import picocli.CommandLine.Help.Ansi;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.Ballot;
 import io.synod.tools.data.Latencies;
 
@@ -53,8 +53,8 @@ final class DemoScreen
         final Latencies latencies = load.ofInterval;
         say(time(nowNs) + "  members " + alive + "  " + (leader == null ? "no leader          " :
             "leader " + leader.memberId + ", ballot " + Ballot.toString(leader.counter("leaderBallot"))) +
-            "  sequence " + StatusWords.number(load.ledger.lastSequence()) + "  " +
-            StatusWords.number(latencies.count()) + "/s  " + latencies.brief());
+            "  sequence " + StatusFormat.number(load.ledger.lastSequence()) + "  " +
+            StatusFormat.number(latencies.count()) + "/s  " + latencies.brief());
         latencies.reset();
     }
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.LogDescription;
 import io.synod.ReplicaInfo;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
 import io.synod.tools.cli.LogsTool;
@@ -64,9 +64,10 @@ public abstract class DescribeTool extends LogsTool
     {
         final boolean hasCommands = replica.hasResponded() && replica.firstSequence() <= replica.lastSequence();
         return List.of(Integer.toString(replica.member()), replica.zone().isEmpty() ? "-" : replica.zone(),
-            wordOf(replica.role()).replace('_', ' '), replica.hasResponded() ? StatusWords.bytes(replica.bytes()) : "-",
-            hasCommands ? StatusWords.number(replica.firstSequence()) : "-",
-            replica.hasResponded() ? StatusWords.number(replica.lastSequence()) : "-");
+            wordOf(replica.role()).replace('_', ' '),
+            replica.hasResponded() ? StatusFormat.bytes(replica.bytes()) : "-",
+            hasCommands ? StatusFormat.number(replica.firstSequence()) : "-",
+            replica.hasResponded() ? StatusFormat.number(replica.lastSequence()) : "-");
     }
 
     static String wordOf(final Enum<?> constant)

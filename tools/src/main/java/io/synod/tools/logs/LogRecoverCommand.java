@@ -134,17 +134,17 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
             final String obstacle = RecoveryClient.obstacleOf(found.log());
             if (obstacle != null)
             {
-                RecoveryWords.describe(found, Optional.empty()).forEach(out()::println);
+                RecoveryMessages.describe(found, Optional.empty()).forEach(out()::println);
                 fail(obstacle);
                 continue;
             }
             final Optional<LogSurvivors.Replica> survivor = found.replicas().stream()
                 .filter(replica -> replica.isUsable() && (member == null || member == replica.member())).findFirst();
-            RecoveryWords.describe(found, survivor).forEach(out()::println);
+            RecoveryMessages.describe(found, survivor).forEach(out()::println);
             survivor.ifPresentOrElse(replica -> chosen.put(found.log(), replica.member()),
-                () -> fail(RecoveryWords.noSurvivor(found, member)));
+                () -> fail(RecoveryMessages.noSurvivor(found, member)));
         }
-        RecoveryWords.consequences(chosen.keySet()).forEach(out()::println);
+        RecoveryMessages.consequences(chosen.keySet()).forEach(out()::println);
         out().flush();
         if (isConfirmed)
         {

@@ -12,7 +12,7 @@ import java.util.StringJoiner;
 import picocli.CommandLine.Option;
 
 import io.synod.LogOptions;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.TargetRetention;
 import io.synod.node.Options;
@@ -84,9 +84,9 @@ public final class LogSettings
         final StringJoiner limits = new StringJoiner(", ").setEmptyValue(hasState ? "snapshots" : "unlimited");
         // A state machine keeps its state whatever the retention, and "0 B" would suggest otherwise.
         options.retentionBytes().stream().filter(bytes -> bytes > 0 || !hasState)
-            .forEach(bytes -> limits.add(StatusWords.bytes(bytes)));
+            .forEach(bytes -> limits.add(StatusFormat.bytes(bytes)));
         options.retentionAge().ifPresent(age -> limits.add(textOf(age)));
-        options.retentionMaxBytes().ifPresent(bytes -> limits.add("at most " + StatusWords.bytes(bytes)));
+        options.retentionMaxBytes().ifPresent(bytes -> limits.add("at most " + StatusFormat.bytes(bytes)));
         return limits.toString();
     }
 
@@ -110,7 +110,7 @@ public final class LogSettings
     {
         static Value ofSize(final OptionalLong bytes, final String absent)
         {
-            return new Value(bytes, bytes.isPresent() ? StatusWords.bytes(bytes.getAsLong()) : absent);
+            return new Value(bytes, bytes.isPresent() ? StatusFormat.bytes(bytes.getAsLong()) : absent);
         }
     }
 
@@ -131,6 +131,6 @@ public final class LogSettings
 
     private static String textOf(final Duration age)
     {
-        return age.toSeconds() == 0 && !age.isZero() ? age.toMillis() + " ms" : StatusWords.duration(age.toSeconds());
+        return age.toSeconds() == 0 && !age.isZero() ? age.toMillis() + " ms" : StatusFormat.duration(age.toSeconds());
     }
 }

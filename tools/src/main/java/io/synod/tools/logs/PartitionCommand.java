@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.NamedLogs;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
@@ -62,7 +62,7 @@ public final class PartitionCommand extends CommandGroup
             {
                 partition.waiting().stream().filter(txn -> txn.age().toSeconds() > 0).forEach(txn -> out().println(
                     "transaction " + txn.transactionId() + " has held locks in " + partition.log() + " for " +
-                    StatusWords.duration(txn.age().toSeconds()) + ", and waits for " +
+                    StatusFormat.duration(txn.age().toSeconds()) + ", and waits for " +
                     String.join(", ", txn.awaitedLogs())));
             }
             status.gaps().values().forEach(this::complain);
@@ -79,7 +79,7 @@ public final class PartitionCommand extends CommandGroup
                 partition.log(),
                 partition.range().map(range -> '"' + CommandText.escaped(range.fromKey()) + '"').orElse("-"),
                 Long.toString(partition.keys()),
-                StatusWords.bytes(partition.bytes()),
+                StatusFormat.bytes(partition.bytes()),
                 isGap ? "replaced" :
                 partition.range().isEmpty() ? "no range yet" : partition.isSplitting() ? "splitting" : "serving");
         }

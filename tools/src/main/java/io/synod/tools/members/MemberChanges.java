@@ -9,7 +9,7 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.MemberChangeResult;
 import io.synod.tools.cli.Exit;
-import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -42,7 +42,7 @@ final class MemberChanges implements AutoCloseable
         if (result == MemberChangeResult.DONE)
         {
             out.println("member " + order.memberId() + " " + done +
-                leader.map(status -> "; " + MemberWords.survives(status.voters)).orElse(""));
+                leader.map(status -> "; " + MemberMessages.survives(status.voters)).orElse(""));
             if (hasLogs && order.change() == MemberChange.PROMOTE)
             {
                 out.println("named logs move in the background: wait until 'synod doctor' or /readyz passes " +
@@ -63,8 +63,9 @@ final class MemberChanges implements AutoCloseable
         }
         final String problem = leader.isEmpty() && result == MemberChangeResult.NO_LEADER ?
             "there is no leader, or no member responds; run 'synod doctor' to find the cause" :
-            MemberWords.of(result, order.memberId());
-        err.println("synod member: " + (leader.isEmpty() ? Silence.probe(admin.config()).causeOr(problem) : problem));
+            MemberMessages.of(result, order.memberId());
+        err.println(
+            "synod member: " + (leader.isEmpty() ? TimeoutDiagnosis.probe(admin.config()).causeOr(problem) : problem));
         err.flush();
         return leader.isEmpty() ? Exit.UNREACHABLE : Exit.FINDING;
     }

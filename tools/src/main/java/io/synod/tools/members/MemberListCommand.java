@@ -13,7 +13,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
-import io.synod.tools.cli.Silence;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberStatus;
@@ -43,7 +43,7 @@ final class MemberListCommand extends ToolCommand implements Callable<Integer>
             final MemberStatus leader = admin.leader(ANSWER).orElse(null);
             if (leader == null)
             {
-                return complain(Silence.probe(admin.config()).causeOr(
+                return complain(TimeoutDiagnosis.probe(admin.config()).causeOr(
                     "there is no leader, or no member responds; run 'synod doctor' to find the cause"),
                     Exit.UNREACHABLE);
             }
@@ -57,7 +57,7 @@ final class MemberListCommand extends ToolCommand implements Callable<Integer>
                 out.println(
                     address + "  " + role + (isHeard ? "" : ", silent") + (zone == null ? "" : ", zone " + zone));
             });
-            out.println(MemberWords.survives(leader.voters));
+            out.println(MemberMessages.survives(leader.voters));
             return Exit.OK;
         }
     }

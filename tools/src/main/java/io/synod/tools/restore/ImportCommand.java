@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import io.synod.NamedLogs;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClusterAdmin;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.backup.BackupCommand;
@@ -113,8 +113,8 @@ abstract class ImportCommand extends LogsTool
             if (disk != null && disk.freeBytes() != LogStatus.UNKNOWN && disk.freeBytes() < needed)
             {
                 throw new IOException("member " + member.address().memberId() + " has " +
-                    StatusWords.bytes(disk.freeBytes()) + " of free disk space, and the restore needs about " +
-                    StatusWords.bytes(needed) + " on each member: free some space, and repeat the command");
+                    StatusFormat.bytes(disk.freeBytes()) + " of free disk space, and the restore needs about " +
+                    StatusFormat.bytes(needed) + " on each member: free some space, and repeat the command");
             }
         }
     }

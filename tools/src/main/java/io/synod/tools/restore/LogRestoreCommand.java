@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.LogInfo;
 import io.synod.backup.Restore;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
@@ -50,7 +50,7 @@ public final class LogRestoreCommand extends ImportCommand
         final Optional<TopicLogs> topic = TopicLogs.owning(original).filter(names -> copy.name().equals(name));
         steps.restore(topic.isEmpty() ? copy : new TopicPartImport(steps, topic.get()).prepare(original, copy));
         out().println("restored the log " + name + " as " + copy.name() +
-            (copy.through() == 0 ? ", without commands" : ", through sequence " + StatusWords.number(copy.through())));
+            (copy.through() == 0 ? ", without commands" : ", through sequence " + StatusFormat.number(copy.through())));
         topic.filter(names -> !names.groups().equals(name)).ifPresent(names -> out().println(
             "For each group, stop its consumers and run 'synod group reset " + names.topic() + " GROUP --to-unread'."));
         topic.ifPresent(names -> out().println("Applications must open the topic again."));

@@ -29,7 +29,7 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
 import io.synod.backup.RestoreMark;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.journal.StorageFault;
 import io.synod.logs.LogDirectories;
 import io.synod.protocol.Ballot;
@@ -37,8 +37,8 @@ import io.synod.protocol.ConfigException;
 import io.synod.recovery.Resolution;
 import io.synod.recovery.copy.Finding;
 import io.synod.retention.Survivor;
+import io.synod.tools.backup.BackupMessages;
 import io.synod.tools.backup.BackupSet;
-import io.synod.tools.backup.BackupWords;
 import io.synod.tools.backup.PartialSet;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.Mistakes;
@@ -208,7 +208,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
                 try (BackupWriter writer = BackupWriter.create(file, isReplacing))
                 {
                     survivor.copy(writer);
-                    announce(BackupWords.describe(writer.finish()), "");
+                    announce(BackupMessages.describe(writer.finish()), "");
                 }
             }
             return Exit.OK;
@@ -220,11 +220,11 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         final long certain = survivor.certainSequence();
         final long unsure = survivor.lastSequence() - certain;
         out().println(directory + ", member " + survivor.memberId() + ", has all commands up to " +
-            StatusWords.number(survivor.lastSequence()) + ".");
+            StatusFormat.number(survivor.lastSequence()) + ".");
         if (unsure > 0)
         {
-            out().println("They are known to be decided up to " + StatusWords.number(certain) + ". The other " +
-                StatusWords.number(unsure) + " may or may not have been acknowledged.");
+            out().println("They are known to be decided up to " + StatusFormat.number(certain) + ". The other " +
+                StatusFormat.number(unsure) + " may or may not have been acknowledged.");
         }
         if (survivor.isCutShort())
         {

@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 import io.synod.backup.BackupDamage;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.NodeConfig;
+import io.synod.tools.backup.BackupMessages;
 import io.synod.tools.backup.BackupSet;
-import io.synod.tools.backup.BackupWords;
 import io.synod.tools.backup.RestorePoints;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.tools.cli.Exit;
@@ -125,7 +125,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         final BackupSet set = backup.set();
         if (backup.isSingleLog())
         {
-            out().println(file + " is sound: " + BackupWords.describe(backup.verify(set.logs().get(0))));
+            out().println(file + " is sound: " + BackupMessages.describe(backup.verify(set.logs().get(0))));
             return Exit.OK;
         }
         out().println(file + (set.isComplete() ? " is sound: " : " is undamaged, but incomplete: ") +
@@ -157,11 +157,11 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         else
         {
             out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
-                StatusWords.number(SetRestore.restore(backup, shortened, isAllRetained, config)) +
+                StatusFormat.number(SetRestore.restore(backup, shortened, isAllRetained, config)) +
                 " of the named logs");
             warnOfExpiry(set);
             shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
-            BackupWords.gapsIn(set).forEach(gap -> complain("warning: " + gap));
+            BackupMessages.gapsIn(set).forEach(gap -> complain("warning: " + gap));
             out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
         }
         out().println(READERS);
@@ -176,7 +176,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         {
             complain("warning: records keep their times, so the members delete those that have expired in " +
                 String.join(", ", expiring.subList(0, Math.min(LISTED, expiring.size()))) +
-                (expiring.size() > LISTED ? " and " + StatusWords.number(expiring.size() - LISTED) + " more" : "") +
+                (expiring.size() > LISTED ? " and " + StatusFormat.number(expiring.size() - LISTED) + " more" : "") +
                 ". To keep them, restore with --retain-all into an empty directory");
         }
     }
@@ -185,7 +185,7 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
     {
         final BackupSummary backup = Restore.restore(file, config.dataDirectory(), config.journalConfig(), through);
         out().println(config.dataDirectory() + " has all commands up to " +
-            StatusWords.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());
+            StatusFormat.number(Math.min(through, backup.lastSequence())) + ", as member " + config.memberId());
         out().println("Restore every member in this way before you start the first one.");
     }
 }

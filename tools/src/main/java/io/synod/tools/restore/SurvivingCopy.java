@@ -11,7 +11,7 @@ import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.BackupWriter;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.recovery.copy.LogCopy;
 import io.synod.retention.Survivor;
 import io.synod.tools.cli.Mistakes;
@@ -113,9 +113,9 @@ final class SurvivingCopy implements LogCopy
     @Override
     public String toString()
     {
-        final String certain = ", known to be decided up to " + StatusWords.number(certainSequence);
+        final String certain = ", known to be decided up to " + StatusFormat.number(certainSequence);
         return name + ": " +
-            (lastSequence == 0 ? "no commands" : "commands up to " + StatusWords.number(lastSequence)) +
+            (lastSequence == 0 ? "no commands" : "commands up to " + StatusFormat.number(lastSequence)) +
             (certainSequence == lastSequence ? "" : certain) + ", from member " + memberId;
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
@@ -60,7 +60,7 @@ public final class TopicRestoreCommand extends ImportCommand
     {
         new TopicImport(steps, original, names).restore(copies);
         out().println("restored the topic " + name + " as " + names.topic() + ", with " +
-            StatusWords.number(original.partitions()) + (original.partitions() == 1 ? " partition" : " partitions") +
+            StatusFormat.number(original.partitions()) + (original.partitions() == 1 ? " partition" : " partitions") +
             " and the offsets of its groups");
     }
 }

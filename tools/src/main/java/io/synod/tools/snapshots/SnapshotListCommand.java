@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
@@ -77,8 +77,8 @@ final class SnapshotListCommand extends ToolCommand implements Callable<Integer>
         out.println(String.format(ROW, "file", "last sequence", "slot", "length", "written"));
         for (final SnapshotInfo info : snapshots)
         {
-            out.println(String.format(ROW, info.fileName(), StatusWords.number(info.head().nextSequence() - 1),
-                StatusWords.number(info.head().slot()), StatusWords.bytes(info.length()),
+            out.println(String.format(ROW, info.fileName(), StatusFormat.number(info.head().nextSequence() - 1),
+                StatusFormat.number(info.head().slot()), StatusFormat.bytes(info.length()),
                 Instant.ofEpochMilli(info.writtenMs())));
         }
     }

@@ -13,15 +13,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
@@ -94,7 +94,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         }
         if (silent == members.size())
         {
-            Silence.probe(config).cause().ifPresent(this::complain);
+            TimeoutDiagnosis.probe(config).cause().ifPresent(this::complain);
             return Exit.UNREACHABLE;
         }
         return written == members.size() ? Exit.OK : Exit.FINDING;
@@ -150,8 +150,8 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         }
         return switch (answer.outcome())
         {
-            case WRITTEN -> "snapshot up to sequence " + StatusWords.number(answer.sequence()) + " written, " +
-                StatusWords.bytes(answer.length());
+            case WRITTEN -> "snapshot up to sequence " + StatusFormat.number(answer.sequence()) + " written, " +
+                StatusFormat.bytes(answer.length());
             case UNSUPPORTED -> "no snapshot: its state machine does not implement 'snapshot'";
             case BUSY -> "no snapshot: another one is being written; try again when 'synod status' shows it";
             case NONE -> "no snapshot: nothing is decided yet, or its journal is full";

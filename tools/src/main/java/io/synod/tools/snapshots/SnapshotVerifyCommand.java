@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
@@ -57,7 +57,7 @@ final class SnapshotVerifyCommand extends ToolCommand implements Callable<Intege
         {
             store.verify(info);
             files.out().println("sound: snapshot " + info.fileName() + ", up to sequence " +
-                StatusWords.number(info.head().nextSequence() - 1) + ", " + StatusWords.bytes(info.length()));
+                StatusFormat.number(info.head().nextSequence() - 1) + ", " + StatusFormat.bytes(info.length()));
             return Exit.OK;
         }
         catch (final SnapshotDamage damage)

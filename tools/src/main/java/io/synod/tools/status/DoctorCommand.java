@@ -16,10 +16,10 @@ import picocli.CommandLine.Option;
 
 import io.synod.SynodException;
 import io.synod.diagnosis.Diagnosis;
-import io.synod.diagnosis.LinkWords;
+import io.synod.diagnosis.LinkFormat;
 import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.Probes;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
 import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClientConfig;
@@ -30,8 +30,8 @@ import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
@@ -95,20 +95,20 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             now = admin.status(Duration.ofNanos(timeoutNs));
         }
         final PrintWriter out = out();
-        final Silence silence = new Silence(now.stream().map(Answer::address).toList(),
+        final TimeoutDiagnosis silence = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
             Probes.ask(present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs));
         final int exitCode = tell(before, now, silence, present, out);
         if (silence.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
-            StatusWords.printKeyAdvice(present.transport().keys(), now, out);
+            StatusFormat.printKeyAdvice(present.transport().keys(), now, out);
         }
-        LinkWords.print(out, now);
+        LinkFormat.print(out, now);
         out.flush();
         return exitCode;
     }
 
     private int tell(
-        final List<Answer> before, final List<Answer> now, final Silence silence, final ClientConfig config,
+        final List<Answer> before, final List<Answer> now, final TimeoutDiagnosis silence, final ClientConfig config,
         final PrintWriter out) throws InterruptedException
     {
         final Probes probes = silence.probes();
@@ -127,17 +127,17 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         {
             symptoms.removeAll(ZoneDiagnosis.of(now));
         }
-        if (new NamedLogsView(now).isEnabled() && StatusWords.leader(now) != null)
+        if (new NamedLogsView(now).isEnabled() && StatusFormat.leader(now) != null)
         {
             symptoms.addAll(findMissingParts(config, symptoms.isEmpty()));
         }
         if (symptoms.isEmpty())
         {
-            final Answer leader = StatusWords.leader(now);
+            final Answer leader = StatusFormat.leader(now);
             out.println("healthy: all " + now.size() + " members answer and hear each other, member " +
                 leader.address().memberId() + " leads with ballot " +
-                StatusWords.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
-                StatusWords.number(StatusWords.decidedSequence(before)));
+                StatusFormat.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
+                StatusFormat.number(StatusFormat.decidedSequence(before)));
             final NamedLogsView named = new NamedLogsView(now);
             if (named.isEnabled())
             {
@@ -212,7 +212,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             final List<Alarm> alarms = answer.status() == null ? List.of() : answer.status().alarms;
             alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.ERRORS).forEach(alarm -> out.println(
                 "member " + answer.address().memberId() + " has logged errors, most recently " +
-                    StatusWords.duration(alarm.ageMs() / 1000) + " ago: " + alarm.cause()));
+                    StatusFormat.duration(alarm.ageMs() / 1000) + " ago: " + alarm.cause()));
         }
     }
 }

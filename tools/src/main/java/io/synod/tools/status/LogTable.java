@@ -4,7 +4,7 @@ package io.synod.tools.status;
 import java.io.PrintWriter;
 import java.util.List;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.transport.client.LogStatus;
 
@@ -40,24 +40,24 @@ final class LogTable
 
     private static String sequences(final long first, final long last)
     {
-        return last < first ? "empty" : StatusWords.number(first) + " to " + StatusWords.number(last);
+        return last < first ? "empty" : StatusFormat.number(first) + " to " + StatusFormat.number(last);
     }
 
     private static String snapshot(final LogStatus log)
     {
-        return log.snapshotSlot() == 0 ? "none" : "to " + StatusWords.number(log.snapshotSequence()) + ", " +
-            StatusWords.duration(log.snapshotAgeMs() / 1000) + " old";
+        return log.snapshotSlot() == 0 ? "none" : "to " + StatusFormat.number(log.snapshotSequence()) + ", " +
+            StatusFormat.duration(log.snapshotAgeMs() / 1000) + " old";
     }
 
     private static String files(final LogStatus log)
     {
-        return StatusWords.bytes(log.journalBytes()) +
-            (log.snapshotBytes() == 0 ? "" : ", snapshots " + StatusWords.bytes(log.snapshotBytes()));
+        return StatusFormat.bytes(log.journalBytes()) +
+            (log.snapshotBytes() == 0 ? "" : ", snapshots " + StatusFormat.bytes(log.snapshotBytes()));
     }
 
     private static String disk(final LogStatus log)
     {
         return log.freeBytes() == LogStatus.UNKNOWN ? "free space unknown" :
-            StatusWords.bytes(log.freeBytes()) + " free, " + StatusWords.growth(log.freeBytes(), log.growth());
+            StatusFormat.bytes(log.freeBytes()) + " free, " + StatusFormat.growth(log.freeBytes(), log.growth());
     }
 }

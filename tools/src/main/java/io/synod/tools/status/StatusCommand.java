@@ -16,15 +16,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.NodeReport;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 
 /** Prints the status of the members. */
@@ -89,7 +89,7 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
             answers = admin.status(Duration.ofNanos(timeoutNs));
         }
         final long answered = answers.stream().filter(answer -> answer.status() != null).count();
-        final Silence silence = answered == 0 ? Silence.probe(config) : null;
+        final TimeoutDiagnosis silence = answered == 0 ? TimeoutDiagnosis.probe(config) : null;
         final Optional<String> cause = silence == null ? Optional.empty() : silence.cause();
         if (isJsonWanted)
         {
@@ -110,7 +110,7 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
             // A member that answers a probe accepts this command's credentials.
             if (silence == null || !silence.probes().areAnyAnswered())
             {
-                StatusWords.printKeyAdvice(config.transport().keys(), answers, out);
+                StatusFormat.printKeyAdvice(config.transport().keys(), answers, out);
             }
         }
         if (answered == 0)

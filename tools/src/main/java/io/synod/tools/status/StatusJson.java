@@ -8,7 +8,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.NamedPosition;
@@ -31,7 +31,7 @@ public final class StatusJson
 
     static void print(final PrintWriter out, final List<Answer> answers)
     {
-        final long decided = StatusWords.decidedSequence(answers);
+        final long decided = StatusFormat.decidedSequence(answers);
         final Map<Integer, String> zones = ZoneDiagnosis.zones(answers);
         final JsonLines lines = new JsonLines(out);
         for (final Answer answer : answers)
@@ -47,7 +47,7 @@ public final class StatusJson
                 }
                 if (answer.status() != null)
                 {
-                    json.writeStringField("role", StatusWords.role(answer));
+                    json.writeStringField("role", StatusFormat.role(answer));
                     write(json, answer.status(), decided);
                 }
             });
@@ -73,13 +73,13 @@ public final class StatusJson
         throws IOException
     {
         json.writeStringField("release", status.release);
-        json.writeStringField("leaderBallot", StatusWords.ballot(status.leaderBallot));
-        json.writeStringField("promisedBallot", StatusWords.ballot(status.promisedBallot));
+        json.writeStringField("leaderBallot", StatusFormat.ballot(status.leaderBallot));
+        json.writeStringField("promisedBallot", StatusFormat.ballot(status.promisedBallot));
         json.writeNumberField("acceptedThrough", status.acceptedThrough);
         json.writeNumberField("decidedThrough", status.decidedThrough);
         json.writeNumberField("decidedSequence", status.decidedSequence);
         json.writeNumberField("lag", decided - status.decidedSequence);
-        json.writeStringField("durability", StatusWords.durability(status));
+        json.writeStringField("durability", StatusFormat.durability(status));
         json.writeNumberField("tailPosition", status.tailPosition);
         json.writeNumberField("durablePosition", status.durablePosition);
         json.writeNumberField("sessions", status.sessions);
@@ -175,7 +175,7 @@ public final class StatusJson
         json.writeNumberField("snapshotSlot", log.snapshotSlot());
         json.writeNumberField("snapshotSequence", log.snapshotSequence());
         json.writeNumberField("snapshotAgeMs", log.snapshotAgeMs());
-        json.writeStringField("snapshotOutcome", StatusWords.outcome(log.snapshotOutcome().ordinal()));
+        json.writeStringField("snapshotOutcome", StatusFormat.outcome(log.snapshotOutcome().ordinal()));
         json.writeNumberField("missedSnapshots", log.missedSnapshots());
         json.writeNumberField("journalBytes", log.journalBytes());
         json.writeNumberField("snapshotBytes", log.snapshotBytes());

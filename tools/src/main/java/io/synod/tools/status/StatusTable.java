@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.synod.diagnosis.LinkWords;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.LinkFormat;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.NodeReport;
@@ -29,21 +29,21 @@ final class StatusTable
     static void print(final PrintWriter out, final List<Answer> answers)
     {
         printHeader(out);
-        final long decided = StatusWords.decidedSequence(answers);
+        final long decided = StatusFormat.decidedSequence(answers);
         for (final Answer answer : answers)
         {
             final MemberStatus status = answer.status();
             final int memberId = answer.address().memberId();
             out.println(status == null ?
-                silentRow(answer, StatusWords.why(answer)) :
-                String.format(ROW, memberId, answer.address().endpoint(), StatusWords.role(answer),
-                    StatusWords.ballot(status.leaderBallot), StatusWords.number(status.decidedSequence),
-                    StatusWords.number(decided - status.decidedSequence), StatusWords.durability(status),
+                silentRow(answer, StatusFormat.why(answer)) :
+                String.format(ROW, memberId, answer.address().endpoint(), StatusFormat.role(answer),
+                    StatusFormat.ballot(status.leaderBallot), StatusFormat.number(status.decidedSequence),
+                    StatusFormat.number(decided - status.decidedSequence), StatusFormat.durability(status),
                     status.sessions, status.connections, journal(status)));
         }
-        final Answer leader = StatusWords.leader(answers);
+        final Answer leader = StatusFormat.leader(answers);
         out.println(leader == null ? "no leader" : "member " + leader.address().memberId() + " leads, ballot " +
-            StatusWords.ballot(leader.status().leaderBallot));
+            StatusFormat.ballot(leader.status().leaderBallot));
         printReleases(out, answers);
         if (!ZoneDiagnosis.zones(answers).isEmpty())
         {
@@ -51,10 +51,10 @@ final class StatusTable
         }
         if (answers.stream().anyMatch(answer -> answer.status() != null))
         {
-            out.println("last backup: " + StatusWords.lastBackup(answers));
+            out.println("last backup: " + StatusFormat.lastBackup(answers));
         }
         LogTable.print(out, answers);
-        LinkWords.print(out, answers);
+        LinkFormat.print(out, answers);
         NamedLogsTables.lines(answers).forEach(out::println);
     }
 
@@ -63,7 +63,7 @@ final class StatusTable
     {
         printHeader(out);
         answers.forEach(answer -> out.println(
-            silentRow(answer, answer.isThere() ? "reachable, but sends no status" : StatusWords.why(answer))));
+            silentRow(answer, answer.isThere() ? "reachable, but sends no status" : StatusFormat.why(answer))));
     }
 
     private static void printHeader(final PrintWriter out)
@@ -82,7 +82,7 @@ final class StatusTable
     {
         final Map<String, Long> membersOf = new TreeMap<>();
         answers.stream().filter(answer -> answer.status() != null).forEach(answer -> membersOf.merge(
-            StatusWords.release(answer.status()), MemberSet.of(answer.address().memberId()), (a, b) -> a | b));
+            StatusFormat.release(answer.status()), MemberSet.of(answer.address().memberId()), (a, b) -> a | b));
         membersOf.forEach((release, members) -> out.println(
             "release " + release + (membersOf.size() == 1 ? "" : " on " + MemberSet.toString(members))));
     }
@@ -90,9 +90,9 @@ final class StatusTable
     static String journal(final MemberStatus status)
     {
         final long behind = status.tailPosition - status.durablePosition;
-        return StatusWords.bytes(status.tailPosition) +
-            (behind > 0 ? ", " + StatusWords.bytes(behind) + " not on disk" : "") +
-            (status.isJournalFull || StatusWords.isDiskFull(status) ? ", full" : "") +
+        return StatusFormat.bytes(status.tailPosition) +
+            (behind > 0 ? ", " + StatusFormat.bytes(behind) + " not on disk" : "") +
+            (status.isJournalFull || StatusFormat.isDiskFull(status) ? ", full" : "") +
             (status.faultySlots > 0 ? ", " + status.faultySlots + " slots damaged" : "") +
             (status.hasHole ? ", slots missing" : "");
     }
@@ -104,18 +104,18 @@ final class StatusTable
         line(out, "started", report.start());
         report.counters().forEach((name, value) -> line(out, name, switch (name)
         {
-            case "role" -> StatusWords.role(value);
-            case "leaderBallot", "promisedBallot" -> StatusWords.ballot(value);
+            case "role" -> StatusFormat.role(value);
+            case "leaderBallot", "promisedBallot" -> StatusFormat.ballot(value);
             case "snapshotTime", "backupTime" -> value == 0 ? "-" : Instant.ofEpochMilli(value);
-            case "snapshotOutcome" -> StatusWords.outcome(value);
-            case "journalBytes", "snapshotBytes", "lowWater" -> StatusWords.bytes(value);
-            case "freeBytes" -> value == LogStatus.UNKNOWN ? "unknown" : StatusWords.bytes(value);
-            case "diskGrowth" -> StatusWords.growth(report.counter("freeBytes"), value);
-            case "logHold" -> StatusWords.blocker(value);
+            case "snapshotOutcome" -> StatusFormat.outcome(value);
+            case "journalBytes", "snapshotBytes", "lowWater" -> StatusFormat.bytes(value);
+            case "freeBytes" -> value == LogStatus.UNKNOWN ? "unknown" : StatusFormat.bytes(value);
+            case "diskGrowth" -> StatusFormat.growth(report.counter("freeBytes"), value);
+            case "logHold" -> StatusFormat.blocker(value);
             case "keysFingerprint" -> value == 0 ? "-" : Keys.fingerprintText(value);
             case "hears", "members", "unknownSecret", "awaitedLinks" ->
                 value == MemberSet.EMPTY ? "-" : "members " + MemberSet.toString(value);
-            default -> StatusWords.number(value);
+            default -> StatusFormat.number(value);
         }));
         for (final NodeReport.Problem problem : report.errors())
         {

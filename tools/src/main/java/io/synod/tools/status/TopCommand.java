@@ -14,7 +14,7 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.Probes;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
@@ -87,7 +87,8 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
                     final Probes probes = Probes.ask(
                         config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
                     print(config.clusterName(),
-                        ClusterLook.of((nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1), before, now, probes));
+                        ClusterSample.of(
+                        (nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1), before, now, probes));
                 }
                 before = now;
                 beforeNs = nowNs;
@@ -107,7 +108,7 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
         TimeUnit.NANOSECONDS.sleep(endNs - System.nanoTime());
     }
 
-    private void print(final String clusterName, final ClusterLook look)
+    private void print(final String clusterName, final ClusterSample look)
     {
         final PrintWriter out = out();
         out.print(Ansi.AUTO.enabled() ? CLEAR : "");

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.MemberAnswer;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
@@ -28,14 +28,14 @@ final class TopScreen
     {
     }
 
-    static List<String> lines(final LocalTime time, final String clusterName, final ClusterLook look)
+    static List<String> lines(final LocalTime time, final String clusterName, final ClusterSample look)
     {
         final TopScreen screen = new TopScreen();
-        final MemberAnswer leader = StatusWords.leader(look.now());
+        final MemberAnswer leader = StatusFormat.leader(look.now());
         screen.wrap(DateTimeFormatter.ISO_LOCAL_TIME.format(time.withNano(0)) + GAP, "cluster " + clusterName + ": " +
             (leader == null ? "no leader" : "member " + leader.address().memberId() + " is the leader") +
             (look.symptoms().isEmpty() ? ", healthy" : ""));
-        screen.wrap("last backup: ", StatusWords.lastBackup(look.now()));
+        screen.wrap("last backup: ", StatusFormat.lastBackup(look.now()));
         screen.addMembers(look);
         screen.addRates(look);
         NamedLogsTables.lines(look.now()).forEach(screen::addCut);
@@ -50,9 +50,9 @@ final class TopScreen
         return screen.lines;
     }
 
-    private void addMembers(final ClusterLook look)
+    private void addMembers(final ClusterSample look)
     {
-        final long decided = StatusWords.decidedSequence(look.now());
+        final long decided = StatusFormat.decidedSequence(look.now());
         final List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("member", "role", "last command", "lag", "clients", "subs", "address"));
         for (final MemberAnswer answer : look.now())
@@ -60,28 +60,28 @@ final class TopScreen
             final MemberStatus status = answer.status();
             final String id = Integer.toString(answer.address().memberId());
             rows.add(status == null ? List.of(id, "no reply", "-", "-", "-", "-", answer.address().endpoint()) :
-                List.of(id, StatusWords.role(answer), StatusWords.number(status.decidedSequence),
-                    StatusWords.number(decided - status.decidedSequence), StatusWords.number(status.connections),
-                    StatusWords.number(status.subscriptions), answer.address().endpoint()));
+                List.of(id, StatusFormat.role(answer), StatusFormat.number(status.decidedSequence),
+                    StatusFormat.number(decided - status.decidedSequence), StatusFormat.number(status.connections),
+                    StatusFormat.number(status.subscriptions), answer.address().endpoint()));
         }
         addTable("<<>>>><", rows);
     }
 
-    private void addRates(final ClusterLook look)
+    private void addRates(final ClusterSample look)
     {
         final List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("member", "commands/s", "latency ms", "fsync ms", "snapshot", "disk"));
         for (int i = 0; i < look.now().size(); i++)
         {
             final MemberStatus status = look.now().get(i).status();
-            final ClusterLook.Pace pace = look.pace(i);
+            final ClusterSample.Pace pace = look.pace(i);
             if (status != null)
             {
                 rows.add(List.of(Integer.toString(look.now().get(i).address().memberId()),
-                    pace.commandsPerSecond() < 0 ? "-" : StatusWords.number(Math.round(pace.commandsPerSecond())),
+                    pace.commandsPerSecond() < 0 ? "-" : StatusFormat.number(Math.round(pace.commandsPerSecond())),
                     times(pace.commands()), times(pace.forces()),
                     status.log == null || status.log.snapshotSlot() == 0 ? "-" :
-                        StatusWords.duration(status.log.snapshotAgeMs() / 1000),
+                        StatusFormat.duration(status.log.snapshotAgeMs() / 1000),
                     disk(status)));
             }
         }
@@ -90,15 +90,15 @@ final class TopScreen
 
     private static String disk(final MemberStatus status)
     {
-        if (StatusWords.isDiskFull(status))
+        if (StatusFormat.isDiskFull(status))
         {
             return "full";
         }
         return status.log == null || status.log.freeBytes() == LogStatus.UNKNOWN ? "-" :
-            StatusWords.bytes(status.log.freeBytes()) + " free";
+            StatusFormat.bytes(status.log.freeBytes()) + " free";
     }
 
-    private static String times(final ClusterLook.Times times)
+    private static String times(final ClusterSample.Times times)
     {
         return times.p50() < 0 ? "-" : millis(times.p50()) + " / " + millis(times.p99());
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogDescription;
 import io.synod.NamedLogs;
 import io.synod.ReplicaInfo;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.tools.logs.DescribeTool;
 import io.synod.topics.TopicGap;
 import io.synod.topics.format.TopicLogs;
@@ -45,7 +45,7 @@ public final class TopicDescribeCommand extends DescribeTool
             "topic    " + name + ", " + parts.partitions() + (parts.partitions() == 1 ? " partition" : " partitions"),
             "options  " + parts.template().map(log -> log.options().toString()).orElse("unknown"),
             "leaders  " + leadersOf(own),
-            "files    " + StatusWords.bytes(bytes) + " for one replica of each log"), own, true);
+            "files    " + StatusFormat.bytes(bytes) + " for one replica of each log"), own, true);
         return parts.missing().isEmpty() ? exitCode : complain(new TopicGap(name, parts.missing()).toString());
     }
 

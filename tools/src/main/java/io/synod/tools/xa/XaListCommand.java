@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchRecord;
 import io.synod.branches.BranchTable;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Store;
@@ -83,7 +83,7 @@ final class XaListCommand extends XaStoreCommand
         for (final BranchRecord record : records)
         {
             out().printf(ROW, printable(record.id()), printable(record.resource()), word(record.verdict()),
-                table.reason(record), record.isReadable() ? StatusWords.duration(ageMs(record) / 1000) : "-");
+                table.reason(record), record.isReadable() ? StatusFormat.duration(ageMs(record) / 1000) : "-");
             if (!record.detail().isEmpty())
             {
                 out().println("    " + printable(record.detail()));

@@ -33,8 +33,8 @@ import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
-import io.synod.tools.cli.Silence;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolCommand;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -95,7 +95,7 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final TimeoutException ex)
         {
-            return complain(Silence.probe(config).causeOr(
+            return complain(TimeoutDiagnosis.probe(config).causeOr(
                 "no leader of " + config.members() + " responds within " + TimeOption.text(timeoutNs) +
                     "; raise --timeout, or run 'synod doctor'"), Exit.UNREACHABLE);
         }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
@@ -30,7 +30,7 @@ final class OpenClusterTest
         final ClientConfig open = ClientConfig.defaults("0=" + host + ":20110");
         final ClientConfig config = open.withTransport(open.transport().withKeys(keys));
         final StringWriter out = new StringWriter();
-        StatusWords.printKeyAdvice(config.transport().keys(),
+        StatusFormat.printKeyAdvice(config.transport().keys(),
             List.of(new Answer(
                 config.members().address(0), reach, reach == Reach.ANSWERED ? new MemberStatus() : null)),
             new PrintWriter(out, true));

@@ -31,7 +31,7 @@ final class DemoInputTest
         final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         final PipedOutputStream typed = new PipedOutputStream();
         final LineFeed lines = LineFeed.of(new PipedInputStream(typed));
-        final PipedCommands commands = new PipedCommands(lines, new MadeCommands());
+        final PipedCommands commands = new PipedCommands(lines, new GeneratedCommands());
         assertTrue(text(commands).startsWith("transfer 1:"));
         assertFalse(commands.isMoreToCome());
         typed.write("line\n".getBytes(StandardCharsets.US_ASCII));

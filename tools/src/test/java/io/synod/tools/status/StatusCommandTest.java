@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.node.NodeReport;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
@@ -45,7 +45,7 @@ final class StatusCommandTest
             "hears            members 0, 2",
             "logHold          it retains its entire log: to delete old commands, set retention.bytes and restart it",
             "lowWater         128.0 MiB"), out.toString().lines().skip(3).toList());
-        assertEquals("99", StatusWords.blocker(99));
+        assertEquals("99", StatusFormat.blocker(99));
         final MemberStatus follower = new MemberStatus();
         follower.alarms = List.of(new Alarm(AlarmKind.DISK_FULL, 0, ""));
         assertEquals("0 B, full", StatusTable.journal(follower));

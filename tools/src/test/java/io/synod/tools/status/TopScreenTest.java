@@ -6,9 +6,9 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.synod.diagnosis.ClusterLook;
+import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.MemberAnswer;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
@@ -44,12 +44,13 @@ final class TopScreenTest
     void showsMembersAndRatesInTwoTables()
     {
         final MemberAnswer silent = answer(1, "192.168.100.101", null);
-        final ClusterLook look = new ClusterLook(0, 2, List.of(answer(0, "192.168.100.100", status(2, 0, 3)), silent),
+        final ClusterSample look =
+            new ClusterSample(0, 2, List.of(answer(0, "192.168.100.100", status(2, 0, 3)), silent),
             List.of(answer(0, "192.168.100.100", status(2, 50_000, 3)), silent), List.of());
 
         assertEquals(List.of(
             "07:30:00  cluster orders: member 0 is the leader, healthy",
-            "last backup: " + StatusWords.lastBackup(look.now()),
+            "last backup: " + StatusFormat.lastBackup(look.now()),
             "",
             "member  role      last command  lag  clients  subs  address",
             "0       leader          50,000    0        3     0  192.168.100.100:20110",
@@ -69,7 +70,7 @@ final class TopScreenTest
         final Symptom symptom = new Symptom("found it ".repeat(30), "/a/path".repeat(30), "do that ".repeat(30));
 
         final List<String> lines = TopScreen.lines(
-            LocalTime.NOON, "c".repeat(100), new ClusterLook(0, 1, answers, answers, List.of(symptom)));
+            LocalTime.NOON, "c".repeat(100), new ClusterSample(0, 1, answers, answers, List.of(symptom)));
 
         final String screen = String.join("\n", lines);
         assertTrue(lines.stream().allMatch(line -> line.length() <= 80), screen);

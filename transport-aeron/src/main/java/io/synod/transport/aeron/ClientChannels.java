@@ -51,7 +51,7 @@ public final class ClientChannels implements AutoCloseable
     private final FrameSubscription udpReplies;
     private final FrameSubscriptions answers;
     private int lastStreamId;
-    private final FrameTaker handing = this::hand;
+    private final ControlledFrameHandler handing = this::hand;
     private FrameHandler handler;
     /** Null while the port is unknown. */
     private String responseChannel;

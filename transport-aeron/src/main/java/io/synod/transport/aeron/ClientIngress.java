@@ -86,7 +86,7 @@ public final class ClientIngress implements AutoCloseable
      * Passes received requests to a handler, and continues to open links to clients. Returns the number of fragments
      * read.
      */
-    public int poll(final FrameTaker taker, final int fragmentLimit)
+    public int poll(final ControlledFrameHandler taker, final int fragmentLimit)
     {
         if (!opening.isEmpty())
         {

@@ -23,7 +23,7 @@ public final class CommandsStream implements AutoCloseable
     }
 
     /** Passes received commands to a handler, and returns the number of fragments read. */
-    public int poll(final FrameTaker taker, final int fragmentLimit)
+    public int poll(final ControlledFrameHandler taker, final int fragmentLimit)
     {
         return subscriptions.poll(taker, fragmentLimit);
     }

@@ -31,7 +31,7 @@ final class FrameSubscription implements AutoCloseable
     private final Int2IntHashMap firstOffsets = new Int2IntHashMap(-1);
     private final Subscription subscription;
     private final boolean isShared;
-    private FrameTaker taker;
+    private ControlledFrameHandler taker;
     private int streamId;
     private int sessionId;
     private boolean isRefused;
@@ -110,7 +110,7 @@ final class FrameSubscription implements AutoCloseable
         return isShared ? null : sealed.owner(streamId, sessionId);
     }
 
-    int poll(final FrameTaker newTaker, final int fragmentLimit)
+    int poll(final ControlledFrameHandler newTaker, final int fragmentLimit)
     {
         taker = newTaker;
         return isOldestFirst ? pollOldest(fragmentLimit) : subscription.controlledPoll(fragments, fragmentLimit);

@@ -45,7 +45,7 @@ final class FrameSubscriptions implements AutoCloseable
                 new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.advertised()), option));
     }
 
-    int poll(final FrameTaker taker, final int fragmentLimit)
+    int poll(final ControlledFrameHandler taker, final int fragmentLimit)
     {
         first = first + 1 < all.length ? first + 1 : 0;
         int fragments = 0;
@@ -60,7 +60,7 @@ final class FrameSubscriptions implements AutoCloseable
         return fragments;
     }
 
-    private int poll(final FrameSubscription next, final FrameTaker taker, final int fragmentLimit)
+    private int poll(final FrameSubscription next, final ControlledFrameHandler taker, final int fragmentLimit)
     {
         final FrameSubscription last = polled;
         polled = next;

@@ -29,7 +29,7 @@ final class HostNames
     }
 
     /** Uses the name service of this machine. */
-    static final HostNames SYSTEM = new HostNames(new FreshNames());
+    static final HostNames SYSTEM = new HostNames(new UncachedResolver());
 
     /** Limits concurrent lookups, because clients can send any names. Excess lookups fail, and are retried later. */
     private static final int MAX_LOOKUPS = 256;

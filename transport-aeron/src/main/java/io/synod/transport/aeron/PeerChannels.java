@@ -31,7 +31,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     private final HostNames names;
     private final FrameSubscriptions subscriptions;
     private final FrameSubscriptions heartbeats;
-    private final FrameTaker handing = this::hand;
+    private final ControlledFrameHandler handing = this::hand;
     private FrameHandler handler;
 
     /** Binds the address of the member. Does not wait for peers. The driver must belong to this thread. */

@@ -8,7 +8,7 @@ import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameFormat;
 import io.synod.transport.FrameLayout;
-import io.synod.transport.WholeCheck;
+import io.synod.transport.IntegrityCheck;
 
 /** Checks everything in a client frame except the message's fields: integrity, addresses and layout. */
 final class ClientFrameCheck
@@ -18,7 +18,7 @@ final class ClientFrameCheck
 
     private final ClientHeaderDecoder header = new ClientHeaderDecoder();
     private final ClientIdentity identity;
-    private final WholeCheck whole;
+    private final IntegrityCheck whole;
     private final int memberId;
     private final long connectionId;
 
@@ -28,7 +28,7 @@ final class ClientFrameCheck
         this.identity = identity;
         this.memberId = memberId;
         this.connectionId = connectionId;
-        whole = new WholeCheck(format);
+        whole = new IntegrityCheck(format);
     }
 
     /** For a member: accepts frames for this member from any connection. */

@@ -13,8 +13,10 @@ import static java.nio.ByteOrder.BIG_ENDIAN;
 public final class SealedLength
 {
     private static final int TYPE_SHIFT = 24;
-    private static final long LETTER = (long)Letter.MAGIC << Integer.SIZE | (long)Letter.TYPE << TYPE_SHIFT;
-    private static final long IN_SESSION = (long)Letter.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
+    private static final long LETTER =
+        (long)SealedDatagram.MAGIC << Integer.SIZE | (long)SealedDatagram.TYPE << TYPE_SHIFT;
+    private static final long IN_SESSION =
+        (long)SealedDatagram.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
 
     /** Aeron's control frames are multiples of 4 bytes and shorter than this. Its data frames are multiples of 32. */
     private static final int CONTROL_LENGTH = 64;

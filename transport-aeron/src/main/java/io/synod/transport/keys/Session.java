@@ -29,7 +29,7 @@ public final class Session
     private static final int SESSION_OFFSET = 8;
     private static final int NUMBER_OFFSET = 16;
     private static final int AGE_SHIFT = 24;
-    private static final long PREFIX = (long)Letter.MAGIC << Integer.SIZE | TYPE << 3 * Byte.SIZE;
+    private static final long PREFIX = (long)SealedDatagram.MAGIC << Integer.SIZE | TYPE << 3 * Byte.SIZE;
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     /** The id of the cluster secret from which this session's keys are derived. */
@@ -162,7 +162,7 @@ public final class Session
 
     static boolean hasMagic(final byte[] datagram)
     {
-        return (int)((long)LONGS.get(datagram, 0) >>> Integer.SIZE) == Letter.MAGIC;
+        return (int)((long)LONGS.get(datagram, 0) >>> Integer.SIZE) == SealedDatagram.MAGIC;
     }
 
     static long idIn(final byte[] datagram)

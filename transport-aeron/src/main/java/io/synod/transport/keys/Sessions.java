@@ -204,7 +204,7 @@ public final class Sessions
         final ByteBuffer content = ByteBuffer.allocate(CONTENT_LENGTH)
             .put(GREETING).put(contact.greeting).putLong(contact.id)
             .putLong(contact.last == null ? 0 : contact.last.remoteId).clear();
-        socket.send(Letter.seal(keys, secretId, keys.party(), random, content), to);
+        socket.send(SealedDatagram.seal(keys, secretId, keys.party(), random, content), to);
     }
 
     private long newId()
@@ -266,7 +266,7 @@ public final class Sessions
         final UnaryOperator<ByteBuffer> plain,
         final long nowNs)
     {
-        final Letter.Opened letter = Letter.open(keys, ByteBuffer.wrap(in, 0, length));
+        final SealedDatagram.Opened letter = SealedDatagram.open(keys, ByteBuffer.wrap(in, 0, length));
         if (letter == null)
         {
             unknownSecrets.onRejected(keys, ByteBuffer.wrap(in, 0, length), from.getAddress(), nowNs);
@@ -315,7 +315,7 @@ public final class Sessions
     }
 
     private void onGreeting(
-        final Letter.Opened letter, final InetSocketAddress from, final Socket socket, final long nowNs)
+        final SealedDatagram.Opened letter, final InetSocketAddress from, final Socket socket, final long nowNs)
     {
         if (!keys.party().isMember() || letter.content().remaining() != CONTENT_LENGTH - 1)
         {
@@ -343,16 +343,16 @@ public final class Sessions
         unconfirmed.put(session.id(), session);
         final ByteBuffer content = ByteBuffer.allocate(CONTENT_LENGTH)
             .put(GREETED).put(theirs).put(ours).putLong(session.id()).clear();
-        socket.send(Letter.seal(keys, letter.secretId(), letter.party(), random, content), from);
+        socket.send(SealedDatagram.seal(keys, letter.secretId(), letter.party(), random, content), from);
     }
 
-    private static byte[] secret(final Letter.Opened letter, final byte[] ofGreeter, final byte[] ofGreeted)
+    private static byte[] secret(final SealedDatagram.Opened letter, final byte[] ofGreeter, final byte[] ofGreeted)
     {
         return Hkdf.derive(letter.key(), "session", ofGreeter, ofGreeted);
     }
 
     private void onGreeted(
-        final Letter.Opened letter, final InetSocketAddress from, final Socket socket, final long nowNs)
+        final SealedDatagram.Opened letter, final InetSocketAddress from, final Socket socket, final long nowNs)
     {
         if (letter.content().remaining() != CONTENT_LENGTH - 1)
         {
@@ -394,32 +394,32 @@ public final class Sessions
     }
 
     private void reply(
-        final Letter.Opened letter, final ByteBuffer reply, final InetSocketAddress from, final Socket socket)
+        final SealedDatagram.Opened letter, final ByteBuffer reply, final InetSocketAddress from, final Socket socket)
     {
         if (reply != null)
         {
-            socket.send(Letter.seal(keys, letter.secretId(), letter.party(), random, withKind(reply)), from);
+            socket.send(SealedDatagram.seal(keys, letter.secretId(), letter.party(), random, withKind(reply)), from);
         }
     }
 
     /** Seals a sessionless message, such as a probe. Successive attempts cycle through the secrets. */
     public static ByteBuffer sealPlain(final Keys keys, final int attempt, final ByteBuffer content)
     {
-        return Letter.seal(keys, keys.secretId(attempt), keys.party(), new SecureRandom(), withKind(content));
+        return SealedDatagram.seal(keys, keys.secretId(attempt), keys.party(), new SecureRandom(), withKind(content));
     }
 
     /** Opens a message from {@link #sealPlain}, or a reply to one. Returns null if it is not authentic. */
     public static ByteBuffer openPlain(final Keys keys, final ByteBuffer datagram)
     {
-        final Letter.Opened letter = Letter.open(keys, datagram);
+        final SealedDatagram.Opened letter = SealedDatagram.open(keys, datagram);
         return letter == null || letter.content().get() != PLAIN ? null : letter.content().slice();
     }
 
     /** Whether a datagram that ends at the buffer's position claims to be a greeting or from {@link #sealPlain}. */
     public static boolean isOutsideSession(final ByteBuffer datagram)
     {
-        return datagram.position() > Integer.BYTES && datagram.get(0) == (byte)(Letter.MAGIC >>> 24) &&
-            datagram.get(Integer.BYTES) == Letter.TYPE;
+        return datagram.position() > Integer.BYTES && datagram.get(0) == (byte)(SealedDatagram.MAGIC >>> 24) &&
+            datagram.get(Integer.BYTES) == SealedDatagram.TYPE;
     }
 
     private static ByteBuffer withKind(final ByteBuffer content)

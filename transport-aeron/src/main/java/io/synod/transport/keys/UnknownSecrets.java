@@ -31,7 +31,7 @@ public final class UnknownSecrets
     /** Examines a datagram that could not be opened. */
     synchronized void onRejected(final Keys keys, final ByteBuffer datagram, final InetAddress from, final long nowNs)
     {
-        final OptionalInt secretId = Letter.secretIdOfMember(datagram);
+        final OptionalInt secretId = SealedDatagram.secretIdOfMember(datagram);
         if (secretId.isPresent() && !keys.secrets.containsKey(secretId.getAsInt()))
         {
             claims.put(from, new Claim(secretId.getAsInt(), nowNs));

@@ -7,7 +7,7 @@
  *   KeyFile ---&gt; Keys: the cluster's secrets, or a client's derived keys
  *                 | keyOf(Party)
  *                 v
- *   Letter: one datagram that needs no session             greetings, probes
+ *   SealedDatagram: one datagram that needs no session             greetings, probes
  *   Session: all datagrams between two processes           Aeron's frames
  *                 ^
  *   Sessions: runs handshakes, and finds sessions by id and by address

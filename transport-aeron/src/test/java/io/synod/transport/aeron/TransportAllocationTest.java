@@ -31,7 +31,7 @@ class TransportAllocationTest
     private final UnsafeBuffer head = new UnsafeBuffer(ByteBuffer.allocateDirect(48));
     private final UnsafeBuffer body = new UnsafeBuffer(ByteBuffer.allocateDirect(50_000));
     private final FrameHandler handler = (buffer, offset, length) -> onFrame();
-    private final FrameTaker taker = (buffer, offset, length) -> onFrame();
+    private final ControlledFrameHandler taker = (buffer, offset, length) -> onFrame();
     private int arrived;
     private long allocatedByUs;
     private long allocatedByDrivers;

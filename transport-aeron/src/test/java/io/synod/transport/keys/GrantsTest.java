@@ -129,7 +129,8 @@ final class GrantsTest
         for (int length = 100; length <= 200; length += length < 115 ? 1 : 17)
         {
             final Party party = app("read=a read=" + "b".repeat(length) + " read=c");
-            final Letter.Opened letter = Letter.open(cluster, Letters.seal(cluster.forClient(party), new byte[1]));
+            final SealedDatagram.Opened letter =
+                SealedDatagram.open(cluster, Letters.seal(cluster.forClient(party), new byte[1]));
             assertEquals(party, letter.party());
         }
     }
@@ -155,7 +156,7 @@ final class GrantsTest
         final Keys client = KeyFile.read(file);
         assertEquals("1d7abcab6836", Keys.fingerprintText(member.fingerprint()));
         assertEquals(meaning, client.party().grants().toString());
-        assertNotNull(Letter.open(member, Letters.seal(client, new byte[1])));
+        assertNotNull(SealedDatagram.open(member, Letters.seal(client, new byte[1])));
 
         KeyFile.write(directory.resolve("again"), member.forClient(Party.client(name, grants(meaning))));
         assertArrayEquals(Files.readAllBytes(file), Files.readAllBytes(directory.resolve("again")));
@@ -170,7 +171,7 @@ final class GrantsTest
         assertTrue(text.contains("\nclient app grants-need-release-0.2.0\ngrant app consume=a:g\n"), text);
 
         Files.writeString(file, text + "grant app produce=a\n");
-        assertNull(Letter.open(cluster, Letters.seal(KeyFile.read(file), new byte[1])));
+        assertNull(SealedDatagram.open(cluster, Letters.seal(KeyFile.read(file), new byte[1])));
         Files.writeString(file, text.replace("grant app consume=a:g\n", ""));
         assertRejected("no grants for 'app'", () -> KeyFile.read(file));
         Files.writeString(file, text + "grant other produce=a\n");

@@ -16,13 +16,13 @@ public final class Letters
     /** Seals content with the newest secret, in the name of the owner of the credentials. */
     public static ByteBuffer seal(final Keys keys, final byte[] content)
     {
-        return Letter.seal(keys, keys.secretId(0), keys.party(), RANDOM, ByteBuffer.wrap(content));
+        return SealedDatagram.seal(keys, keys.secretId(0), keys.party(), RANDOM, ByteBuffer.wrap(content));
     }
 
     /** The content of an authentic datagram. */
     public static byte[] open(final Keys keys, final ByteBuffer datagram)
     {
-        final ByteBuffer content = Letter.open(keys, datagram.duplicate()).content();
+        final ByteBuffer content = SealedDatagram.open(keys, datagram.duplicate()).content();
         final byte[] bytes = new byte[content.remaining()];
         content.get(bytes);
         return bytes;

@@ -288,7 +288,7 @@ final class SessionsTest
                 sealed.add(body(reply(to, from, "sixteen letters.")));
             }
             open(greeting, recorded, to);
-            replies.add(Letter.open(cluster, to.take()).content());
+            replies.add(SealedDatagram.open(cluster, to.take()).content());
         }
         assertEquals(50 * 6, sealed.size());
         assertEquals(50, replies.size());
@@ -429,7 +429,7 @@ final class SessionsTest
         for (final byte[] content : new byte[][]{{}, {1}, {2}, {2, 0, 0}, {9}})
         {
             final ByteBuffer letter =
-                Letter.seal(keys, keys.secretId(0), BILLING, new SecureRandom(), ByteBuffer.wrap(content));
+                SealedDatagram.seal(keys, keys.secretId(0), BILLING, new SecureRandom(), ByteBuffer.wrap(content));
             assertNull(open(letter, client, member));
             assertNull(open(letter, member, client));
         }

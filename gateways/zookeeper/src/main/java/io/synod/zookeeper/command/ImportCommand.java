@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.machines.MachineLog;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
@@ -29,7 +29,7 @@ import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party;
 import io.synod.tree.TreeMachine;
-import io.synod.zookeeper.snapshot.LeftOut;
+import io.synod.zookeeper.snapshot.ImportOmissions;
 import io.synod.zookeeper.snapshot.ZooKeeperData;
 
 /** The command {@code synod zookeeper import}. */
@@ -136,8 +136,8 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
 
     private void report(final ZooKeeperData data)
     {
-        final LeftOut left = data.leftOut();
-        tell(StatusWords.number(data.nodes().size()) + " nodes, as they were at zxid 0x" +
+        final ImportOmissions left = data.leftOut();
+        tell(StatusFormat.number(data.nodes().size()) + " nodes, as they were at zxid 0x" +
             Long.toHexString(data.lastZxid()));
         printOmitted("sessions (" + left.sessions() + ") with ephemeral nodes", left.ephemeral());
         printOmitted("quotas", left.quotas());
@@ -158,7 +158,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     {
         if (!paths.isEmpty())
         {
-            tell("left out: " + what + ": " + StatusWords.number(paths.size()) + ", " +
+            tell("left out: " + what + ": " + StatusFormat.number(paths.size()) + ", " +
                 String.join(", ", paths.subList(0, Math.min(MAX_NAMES, paths.size()))) +
                 (paths.size() > MAX_NAMES ? ", ..." : ""));
         }

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.synod.OrderedLog;
-import io.synod.diagnosis.StatusWords;
+import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.ConfigException;
 import io.synod.tree.RecordWriter;
 import io.synod.tree.TreeError;
@@ -187,7 +187,7 @@ final class ImportRun
 
     private String progress()
     {
-        return StatusWords.number(done) + " of " + StatusWords.number(nodes.size()) + " nodes";
+        return StatusFormat.number(done) + " of " + StatusFormat.number(nodes.size()) + " nodes";
     }
 
     private Position answerTo(final Sent part) throws BrokenOff, InterruptedException
@@ -224,10 +224,10 @@ final class ImportRun
         {
             case TreeError.OK -> done = answer.number();
             case TreeError.NOT_EMPTY -> throw new ConfigException("the cluster already has " +
-                StatusWords.number(answer.number()) + " nodes. If they come from a completed import, there is " +
+                StatusFormat.number(answer.number()) + " nodes. If they come from a completed import, there is " +
                 "nothing left to do. Otherwise delete them, or start the members with empty data directories");
             case TreeError.OTHER_IMPORT -> throw new ConfigException("the cluster has " +
-                StatusWords.number(answer.number()) + " nodes from an unfinished import of other data, which 'get " +
+                StatusFormat.number(answer.number()) + " nodes from an unfinished import of other data, which 'get " +
                 "/zookeeper/import' identifies. Finish that import, or start the members with empty data directories");
             case TreeError.BAD_VERSION -> throw brokenOff("another import of the same data is running", null);
             case TreeError.NODE_EXISTS -> throw brokenOff("a client has created " + path + " meanwhile: delete it, " +

@@ -67,7 +67,7 @@ final class DataDirectory
     /** Returns the tree after the last transaction. */
     SourceTree read() throws IOException
     {
-        final Writers writers = Writers.of(directory, logDirectory);
+        final ActiveServerCheck writers = ActiveServerCheck.of(directory, logDirectory);
         final SourceTree tree = readTree();
         writers.checkNoneCame();
         return tree;

@@ -161,7 +161,7 @@ final class SourceTree
     }
 
     /** Deletes all ephemeral nodes in one more transaction, and removes ZooKeeper's quota and config nodes. */
-    LeftOut leaveOut()
+    ImportOmissions leaveOut()
     {
         zxid++;
         final List<String> ephemeral = new ArrayList<>();
@@ -178,7 +178,7 @@ final class SourceTree
             take(own, "quota");
             take(own, "config");
         }
-        return new LeftOut(sessions.size(), ephemeral, quotas);
+        return new ImportOmissions(sessions.size(), ephemeral, quotas);
     }
 
     private void leaveOut(final Node parent, final String path, final List<String> ephemeral)

@@ -18,7 +18,7 @@ import io.synod.tree.TreeRequest.ForeignNode;
  * @param endZxid  greater than any zxid that its clients have seen, and at least that of every node.
  * @param nodes    parents before their children, always in the same order.
  */
-public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes, LeftOut leftOut)
+public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes, ImportOmissions leftOut)
 {
     /**
      * Reads the newest snapshot, and all transactions after it. The directories are the server's {@code dataDir} and
@@ -33,7 +33,7 @@ public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes
     {
         final SourceTree tree = new DataDirectory(directory, logDirectory, notes).read();
         final long lastZxid = tree.zxid();
-        final LeftOut leftOut = tree.leaveOut();
+        final ImportOmissions leftOut = tree.leaveOut();
         final List<ForeignNode> nodes = new ArrayList<>();
         tree.forEach(nodes::add);
         for (final ForeignNode node : nodes)

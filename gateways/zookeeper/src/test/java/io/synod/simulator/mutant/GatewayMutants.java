@@ -11,7 +11,7 @@ final class GatewayMutants
     private static final String TREE_ITSELF = "tree/Tree.java";
     private static final String CONNECTION = "zookeeper/Connection.java";
     private static final String CLIENTS = "zookeeper/Clients.java";
-    private static final String LINE = "zookeeper/TreeLine.java";
+    private static final String LINE = "zookeeper/TreeChannel.java";
     private static final String WATCHES = "zookeeper/Watches.java";
     private static final String TABLE = "zookeeper/WatchTable.java";
 
@@ -103,7 +103,7 @@ final class GatewayMutants
             ""),
         Mutant.of("Whoever watches in two ways is told twice", "watches", TABLE,
             "if (notified.add(watcher))",
-            "if (notified.add(watcher) || told.contains(watcher))"),
+            "if (notified.add(watcher) || notified.contains(watcher))"),
         Mutant.of("A recursive watch knows its own node alone", "watches", TABLE,
             "recursive > 0 && slash >= 0",
             "recursive > 0 && slash > path.length()"),

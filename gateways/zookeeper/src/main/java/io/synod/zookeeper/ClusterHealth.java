@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.zookeeper;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+
+/**
+ * What a gateway can tell about the cluster without sending a command.
+ *
+ * @param isCurrent whether the local tree shows the changes of the last few seconds.
+ * @param hasLeader whether the local member follows a live leader or is one; always true without a local member.
+ * @param version   see {@link io.synod.tree.TreeMachine#clusterVersion}.
+ */
+record ClusterHealth(BooleanSupplier isCurrent, BooleanSupplier hasLeader, IntSupplier version)
+{
+}

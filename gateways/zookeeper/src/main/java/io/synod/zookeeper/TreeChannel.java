@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.zookeeper;
+
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import org.agrona.collections.Long2ObjectHashMap;
+
+import io.synod.OrderedLog;
+import io.synod.tree.Applied;
+import io.synod.tree.TreeFollower;
+import io.synod.tree.TreeRequest.Origin;
+import io.synod.tree.TreeView;
+
+/**
+ * Sends commands to the tree, and receives every step that the local member applies. A command is complete once its
+ * step has been seen here, which implies all earlier steps. Everything runs on the connection thread, except the
+ * {@link TreeFollower} methods, which the member calls.
+ */
+final class TreeChannel implements TreeFollower
+{
+    /** Receives the steps. */
+    interface Listener
+    {
+        /** Called for each step, before the step's {@link Waiter}. */
+        void onStep(Applied step);
+
+        /** Steps were missed, because the tree was replaced. */
+        void onReplaced();
+
+        /** Called when all available steps have been delivered. */
+        void onRest();
+
+        /** A command was decided or lost, so there may be capacity for another. */
+        void onRoom();
+    }
+
+    /** Receives the step of a command, or null if the outcome is unknown. */
+    interface Waiter extends Consumer<Applied>
+    {
+    }
+
+    /** Limits the queued steps, because each keeps an old version of the tree in memory. */
+    private static final int MAX_UNSEEN = 64;
+    /** Well below the 4,096 at which the log blocks the sender, because a few commands ignore this limit. */
+    static final int MAX_PENDING = 3_000;
+    static final int MAX_PENDING_BYTES = 16 << 20;
+
+    private final OrderedLog log;
+    private final Executor loop;
+    private final Listener listener;
+    private final long sender = new SecureRandom().nextLong();
+    private final Long2ObjectHashMap<Waiter> waiters = new Long2ObjectHashMap<>();
+    /** An empty element means that steps were missed. */
+    private final Queue<Optional<Applied>> steps = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isDue = new AtomicBoolean();
+    private volatile boolean isWatching;
+    /** The steps queued since the connection thread was last woken. Only the applying thread uses this. */
+    private int unseen;
+    private long number;
+    /** Commands that are not decided yet. */
+    private int pending;
+    private int pendingBytes;
+    private TreeView view;
+
+    TreeChannel(final OrderedLog log, final Executor loop, final Listener listener)
+    {
+        this.log = log;
+        this.loop = loop;
+        this.listener = listener;
+    }
+
+    /** The tree after the last step that was seen here; null before the first one. */
+    TreeView view()
+    {
+        return view;
+    }
+
+    int waiting()
+    {
+        return waiters.size();
+    }
+
+    /** Whether further commands have to wait for {@link Listener#onRoom}. */
+    boolean isFull()
+    {
+        return pending >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES;
+    }
+
+    /** Sends a command. Commands are applied in the order of the calls. */
+    void send(final Function<Origin, byte[]> command, final Waiter waiter)
+    {
+        final Origin origin = new Origin(sender, ++number);
+        waiters.put(origin.number(), waiter);
+        submit(command.apply(origin), isKnown ->
+        {
+            if (!isKnown)
+            {
+                giveUp(origin.number());
+            }
+        });
+    }
+
+    /** Sends a command that causes no step. Runs {@code done} when it is decided or lost. */
+    void report(final Function<Origin, byte[]> command, final Runnable done)
+    {
+        submit(command.apply(new Origin(sender, ++number)), isKnown -> done.run());
+    }
+
+    /** Passes true to {@code onEnd} if the command was decided. After false, it may still be applied. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback handles both outcomes.
+    private void submit(final byte[] command, final Consumer<Boolean> onEnd)
+    {
+        try
+        {
+            final CompletableFuture<Void> taken = log.submitWithoutAnswer(command);
+            final int length = command.length;
+            pending++;
+            pendingBytes += length;
+            taken.whenComplete((nothing, thrown) -> execute(() ->
+            {
+                pending--;
+                pendingBytes -= length;
+                onEnd.accept(thrown == null);
+                listener.onRoom();
+            }));
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            onEnd.accept(false);
+        }
+        catch (final IllegalStateException ex)
+        {
+            // The log was closed.
+            onEnd.accept(false);
+        }
+    }
+
+    private void giveUp(final long lost)
+    {
+        final Waiter waiter = waiters.remove(lost);
+        if (waiter != null)
+        {
+            waiter.accept(null);
+        }
+    }
+
+    @Override
+    public void onApplied(final Applied step)
+    {
+        add(Optional.of(step));
+    }
+
+    @Override
+    public void onReplaced()
+    {
+        add(Optional.empty());
+    }
+
+    private void add(final Optional<Applied> step)
+    {
+        steps.add(step);
+        if (isAwaited(step) || ++unseen == MAX_UNSEEN)
+        {
+            unseen = 0;
+            if (!isDue.get() && isDue.compareAndSet(false, true))
+            {
+                execute(this::work);
+            }
+        }
+    }
+
+    /**
+     * Whether a local client may be waiting for this step. Other steps wake no thread, and are processed before the
+     * next response.
+     */
+    private boolean isAwaited(final Optional<Applied> step)
+    {
+        return isWatching || step.isEmpty() || step.get().session() != null ||
+            step.get().origin() != null && step.get().origin().sender() == sender;
+    }
+
+    /** Sets whether there are any watches. If so, every step wakes the connection thread. */
+    void watch(final boolean isWatchingNow)
+    {
+        if (isWatching == isWatchingNow)
+        {
+            return;
+        }
+        isWatching = isWatchingNow;
+        if (isWatchingNow)
+        {
+            // Steps that were queued just before may not have woken the thread.
+            execute(this::work);
+        }
+    }
+
+    void execute(final Runnable task)
+    {
+        try
+        {
+            loop.execute(task);
+        }
+        catch (final RejectedExecutionException ex)
+        {
+            // The gateway was closed, and so are all connections.
+        }
+    }
+
+    private void work()
+    {
+        isDue.set(false);
+        catchUp();
+        listener.onRest();
+    }
+
+    /**
+     * Processes all queued steps. Call this before responding to a client, which may know of them from another server.
+     */
+    void catchUp()
+    {
+        for (Optional<Applied> next = steps.poll(); next != null; next = steps.poll())
+        {
+            if (next.isPresent())
+            {
+                onStep(next.get());
+            }
+            else
+            {
+                replace();
+            }
+        }
+    }
+
+    private void onStep(final Applied step)
+    {
+        view = step.view();
+        listener.onStep(step);
+        if (step.origin() != null && step.origin().sender() == sender)
+        {
+            final Waiter waiter = waiters.remove(step.origin().number());
+            if (waiter != null)
+            {
+                waiter.accept(step);
+            }
+        }
+    }
+
+    /** Fails all waiters, because their steps may have been missed. */
+    private void replace()
+    {
+        listener.onReplaced();
+        final long[] all = waiters.keySet().stream().mapToLong(Long::longValue).sorted().toArray();
+        for (final long waiting : all)
+        {
+            giveUp(waiting);
+        }
+    }
+}

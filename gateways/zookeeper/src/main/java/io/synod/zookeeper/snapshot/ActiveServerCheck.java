@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.zookeeper.snapshot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Detects a server that is still using the files, whose later writes the import would miss. */
+final class ActiveServerCheck
+{
+    private static final String ADVICE = ". Stop ZooKeeper first, or do a trial import from a copy of the files";
+    private static final Path PROCESSES = Path.of("/proc");
+
+    private final List<Path> directories;
+    private final Map<Path, String> before;
+
+    private ActiveServerCheck(final List<Path> directories) throws IOException
+    {
+        this.directories = directories;
+        before = look();
+    }
+
+    /**
+     * Checks the processes of this machine, and records the state of the files.
+     *
+     * @throws IOException if a process has a file in these directories open.
+     */
+    static ActiveServerCheck of(final Path... directories) throws IOException
+    {
+        for (final Path directory : directories)
+        {
+            final Path open = openFile(directory.toRealPath());
+            if (open != null)
+            {
+                throw new IOException("process " + PROCESSES.relativize(open).getName(0) + " uses " +
+                    Files.readSymbolicLink(open) + ADVICE);
+            }
+        }
+        return new ActiveServerCheck(List.of(directories));
+    }
+
+    /**
+     * Returns the {@code /proc} link of an open file in this directory; null if there is none, or {@code /proc} does
+     * not show it.
+     */
+    private static Path openFile(final Path directory)
+    {
+        for (final Path process : list(PROCESSES))
+        {
+            if (Character.isDigit(process.getFileName().toString().charAt(0)))
+            {
+                for (final Path link : list(process.resolve("fd")))
+                {
+                    if (isLinkInto(link, directory))
+                    {
+                        return link;
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean isLinkInto(final Path link, final Path directory)
+    {
+        try
+        {
+            return directory.equals(Files.readSymbolicLink(link).getParent());
+        }
+        catch (final IOException ex)
+        {
+            // It was closed just now.
+            return false;
+        }
+    }
+
+    private static List<Path> list(final Path directory)
+    {
+        try (Stream<Path> all = Files.list(directory))
+        {
+            return all.toList();
+        }
+        catch (final IOException ex)
+        {
+            // The directory does not exist, or belongs to another user.
+            return List.of();
+        }
+    }
+
+    /** Returns the size and modification time of each file. */
+    private Map<Path, String> look() throws IOException
+    {
+        final Map<Path, String> found = new TreeMap<>();
+        for (final Path directory : directories)
+        {
+            for (final Path path : list(directory))
+            {
+                final BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+                found.put(path, file.size() + " " + file.lastModifiedTime());
+            }
+        }
+        return found;
+    }
+
+    /** Checks that no file has changed, which detects servers on other machines. */
+    void checkNoneCame() throws IOException
+    {
+        if (!look().equals(before))
+        {
+            throw new IOException("the files in " + directories.get(0) + " have changed while they were read" + ADVICE);
+        }
+    }
+}

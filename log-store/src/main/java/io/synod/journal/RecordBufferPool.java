@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.agrona.BitUtil;
+
+/**
+ * A per-thread pool of the buffers in which small journals build their records. A journal borrows a buffer only while
+ * it builds a record, so memory use depends on the number of open batches, not on the number of journals.
+ */
+final class RecordBufferPool
+{
+    private static final ThreadLocal<RecordBufferPool> OF_THREAD = ThreadLocal.withInitial(RecordBufferPool::new);
+    private static final int MIN_LENGTH = 8 << 10;
+
+    /** Free buffers, indexed by the binary logarithm of their capacity. */
+    private final List<ArrayDeque<ByteBuffer>> free = new ArrayList<>();
+
+    private RecordBufferPool()
+    {
+        for (int i = 0; i < Integer.SIZE; i++)
+        {
+            free.add(new ArrayDeque<>());
+        }
+    }
+
+    static ByteBuffer take(final int length)
+    {
+        final int capacity = Math.max(MIN_LENGTH, BitUtil.findNextPositivePowerOfTwo(length));
+        final ByteBuffer found = freeOf(capacity).pollLast();
+        return found == null ? ByteBuffer.allocateDirect(capacity) : found;
+    }
+
+    static void give(final ByteBuffer buffer)
+    {
+        freeOf(buffer.capacity()).addLast(buffer);
+    }
+
+    private static ArrayDeque<ByteBuffer> freeOf(final int capacity)
+    {
+        return OF_THREAD.get().free.get(Integer.numberOfTrailingZeros(capacity));
+    }
+}

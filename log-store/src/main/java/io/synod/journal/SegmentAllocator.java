@@ -1,0 +1,340 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import org.agrona.collections.Hashing;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Preallocates segments on the syncer thread, so that the writer never waits for the file system.
+ * <p>
+ * The next segment (at {@link Durability#WRITTEN}, the one after it) is ready when the writer is halfway through the
+ * last one. Each time a segment is late, the lookahead doubles, because a busy file system can block file creation for
+ * seconds. If the disk is full, preallocation is retried later.
+ * <p>
+ * A file is filled in small steps, at most twice as fast as the writer appends. All members reach the end of a segment
+ * at the same time, so filling a whole file in one burst would slow down the whole cluster.
+ */
+final class SegmentAllocator implements AutoCloseable
+{
+    /**
+     * The size of each write of zeros. Linux caches a file in units of the size in which it was first written, and a
+     * reader takes one page fault per unit. A huge page of 2 MiB would be too large: one such write can block a CPU for
+     * 14 ms.
+     */
+    static final int PIECE_LENGTH = 64 << 10;
+
+    private static final int STEP_LENGTH = 1 << 20;
+    /** The lookahead at {@link Durability#WRITTEN}, where filling a segment with records can outpace creating one. */
+    private static final int WRITTEN_AHEAD = 2;
+    private static final int MAX_AHEAD = 8;
+    /** How much faster than the writer a file is filled. */
+    private static final int MAX_SPEED_RATIO = 2;
+
+    /** The next segment is late if less than a quarter of the last one is left for the writer. */
+    private static final int LATE_PART = 4;
+
+    private static final long RETRY_NS = 100_000_000L;
+
+    /**
+     * The greatest random multiplier of the retry delay, so that members that share a full disk do not retry together.
+     */
+    private static final int RETRY_SPREAD = 16;
+
+    private final Storage storage;
+    private final FirstSegment first;
+    private final Segments segments;
+    private final SegmentRemover remover;
+    private final Incarnation incarnation;
+    private final int segmentLength;
+    private final boolean isForced;
+    private Storage.NewFile making;
+    private long filled;
+    private boolean isResting;
+    private boolean isWhole;
+    private long retryNs = Long.MIN_VALUE;
+    private volatile boolean isOutOfRoom;
+    private volatile long leftBytes;
+    private long attempts;
+    private int waits = 1;
+    private int ahead;
+    private boolean isLate;
+    private boolean isRefused;
+    private boolean isRecycling;
+    private long successorRetryNs = Long.MIN_VALUE;
+    private int erasures;
+
+    SegmentAllocator(
+        final Storage storage,
+        final Segments segments,
+        final SegmentRemover remover,
+        final Incarnation incarnation,
+        final Durability durability)
+    {
+        this.storage = storage;
+        this.first = new FirstSegment(storage, segments, durability);
+        this.segments = segments;
+        this.remover = remover;
+        this.incarnation = incarnation;
+        this.segmentLength = segments.segmentLength();
+        this.isForced = durability == Durability.FLUSHED;
+        ahead = leastAhead();
+    }
+
+    private int leastAhead()
+    {
+        return isForced ? 1 : WRITTEN_AHEAD;
+    }
+
+    /** Removes truncated segments, and does one step of preallocation if needed. Returns 0 if it did nothing. */
+    int work(final long tailPosition, final long nowNs)
+    {
+        final int removed = remover.work() + erase();
+        // Removing files has freed space, so retry immediately.
+        if (removed > 0)
+        {
+            retryNs = Long.MIN_VALUE;
+        }
+        if (segments.successor() != null)
+        {
+            return removed;
+        }
+        return removed + (makeSuccessor(nowNs) ? 1 : make(tailPosition, nowNs));
+    }
+
+    /**
+     * Deletes leftover copies of truncated records, if the writer has asked for that. The unfinished segment is
+     * discarded too if it is recycled or left by an earlier process, because it has old records until it is filled.
+     */
+    private int erase()
+    {
+        if (!remover.erase())
+        {
+            return 0;
+        }
+        if (isRecycling || making == null && !isWhole)
+        {
+            discardUnfinished();
+        }
+        storage.forceDirectory();
+        erasures++;
+        return 1;
+    }
+
+    private void discardUnfinished()
+    {
+        close();
+        making = null;
+        isWhole = false;
+        isRecycling = false;
+        if (storage.list().contains(SegmentDescriptor.NEW_NAME))
+        {
+            storage.delete(SegmentDescriptor.NEW_NAME);
+        }
+    }
+
+    /** How many times leftovers of truncated segments were deleted at the writer's request. */
+    int erasures()
+    {
+        return erasures;
+    }
+
+    /**
+     * Creates a requested successor. A sparse full-length file is filled first, as startup fills only the last file.
+     */
+    private boolean makeSuccessor(final long nowNs)
+    {
+        if (!segments.isSuccessorWanted() || nowNs < successorRetryNs ||
+            !first.isFilled() && segments.growing() == null)
+        {
+            return false;
+        }
+        discardUnfinished();
+        if (!storage.makeRoomToTruncate(GrowingSegment.firstLength(segmentLength)) || !first.makeSuccessor(incarnation))
+        {
+            successorRetryNs = nowNs + RETRY_NS * RETRY_SPREAD;
+            return false;
+        }
+        isOutOfRoom = false;
+        isLate = false;
+        ahead = leastAhead();
+        return true;
+    }
+
+    private int make(final long tailPosition, final long nowNs)
+    {
+        final long room = segments.nextBasePosition() - tailPosition;
+        final boolean isWanted = isWanted(room);
+        isLate |= room < segmentLength / LATE_PART;
+        isOutOfRoom &= isWanted;
+        if (!isWanted || isOutOfRoom && nowNs < retryNs || skipStep(room))
+        {
+            return 0;
+        }
+        isOutOfRoom = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
+        isRefused |= isOutOfRoom;
+        // On a full disk, do not take space for files that are not needed yet.
+        if (isOutOfRoom)
+        {
+            ahead = leastAhead();
+        }
+        retryNs = nowNs + RETRY_NS * waits;
+        waits = 1;
+        return 1;
+    }
+
+    /**
+     * Returns whether to preallocate now. A small journal starts half a segment later and then fills the file without
+     * pausing, because a pause would keep a descriptor open.
+     */
+    private boolean isWanted(final long room)
+    {
+        if (!first.isFilled())
+        {
+            return !segments.isGrownByWriter();
+        }
+        return room <= (long)ahead * segmentLength - (storage.isSmall() ? segmentLength / 2 : 0);
+    }
+
+    /** Returns whether to pause. A pause lasts for a whole step, because waking up for each piece costs too much. */
+    private boolean skipStep(final long room)
+    {
+        final long lead = filled - MAX_SPEED_RATIO * ((long)ahead * segmentLength - room);
+        isResting = lead > (isResting ? 0 : STEP_LENGTH);
+        final boolean isUnfinished = making != null && filled < segmentLength;
+        // A long entry may need the next segment even while the last one is nearly empty.
+        final boolean isNeeded = room < segmentLength / LATE_PART || segments.isNextMissed();
+        return isUnfinished && isResting && !isNeeded && !storage.isSmall();
+    }
+
+    /** Sets how many bytes of the disk must remain free after a new segment is created. */
+    void leave(final long bytes)
+    {
+        leftBytes = bytes;
+    }
+
+    boolean isOutOfRoom()
+    {
+        return isOutOfRoom;
+    }
+
+    String refusal()
+    {
+        return storage.refusal();
+    }
+
+    /** Deletes an unfinished segment. */
+    @Override
+    public void close()
+    {
+        if (making != null)
+        {
+            making.abandon();
+        }
+    }
+
+    /** Does one step of creating a segment. Returns false if the disk is full. */
+    private boolean step()
+    {
+        if (isWhole)
+        {
+            // The file is completely filled, but the last attempt to rename it failed.
+            return add();
+        }
+        if (making == null)
+        {
+            making = newFile();
+            if (making == null)
+            {
+                return false;
+            }
+            filled = 0;
+            if (!isForced)
+            {
+                filled = PIECE_LENGTH;
+                return backOffUnless(making.begin(header()));
+            }
+        }
+        if (!making.isFilled())
+        {
+            return fill();
+        }
+        finish();
+        return add();
+    }
+
+    /**
+     * Returns the file for the next segment, or null if the disk is full. It prefers to recycle a truncated segment's
+     * file, which needs neither new disk blocks nor new pages.
+     */
+    private Storage.NewFile newFile()
+    {
+        final String spare = remover.takeSpare();
+        isRecycling = spare != null && storage.rename(spare, SegmentDescriptor.NEW_NAME);
+        if (isRecycling)
+        {
+            return storage.reuse(SegmentDescriptor.NEW_NAME, segmentLength, PIECE_LENGTH);
+        }
+        return storage.hasRoomFor(segmentLength + leftBytes) ?
+            storage.create(SegmentDescriptor.NEW_NAME, segmentLength, PIECE_LENGTH) : null;
+    }
+
+    private boolean fill()
+    {
+        final int length = isForced ? STEP_LENGTH : PIECE_LENGTH;
+        filled += length;
+        return backOffUnless(making.fill(length));
+    }
+
+    private boolean backOffUnless(final boolean hasRoom)
+    {
+        if (!hasRoom)
+        {
+            // The disk seemed to have enough space, but other files have taken it.
+            making = null;
+            attempts++;
+            waits = 1 + Math.floorMod(Hashing.hash(incarnation.digest() + attempts), RETRY_SPREAD);
+        }
+        return hasRoom;
+    }
+
+    private void finish()
+    {
+        if (isForced)
+        {
+            making.write(0, header());
+        }
+        making.finish();
+        making = null;
+        isWhole = true;
+        isRecycling = false;
+    }
+
+    private UnsafeBuffer header()
+    {
+        return SegmentDescriptor.header(segments.nextBasePosition(), segmentLength, incarnation);
+    }
+
+    private boolean add()
+    {
+        final String name = SegmentDescriptor.nameOf(segments.nextBasePosition());
+        if (!storage.rename(SegmentDescriptor.NEW_NAME, name))
+        {
+            return false;
+        }
+        isWhole = false;
+        if (isForced)
+        {
+            // Sync the name before any record in the file is acknowledged, or a crash could lose the whole file.
+            storage.forceDirectory();
+        }
+        segments.add(Segment.open(storage, name));
+        if (isLate && !isRefused)
+        {
+            // The segment was late because the disk was slow, not because it was full.
+            ahead = Math.min(MAX_AHEAD, 2 * ahead);
+        }
+        isLate = false;
+        isRefused = false;
+        return true;
+    }
+}

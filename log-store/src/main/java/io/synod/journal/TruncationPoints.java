@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.journal;
+
+import org.agrona.collections.LongArrayList;
+
+/**
+ * Tracks the points at which the journal can be truncated: the first mark with acceptor state in each segment. Used
+ * only by the writer thread.
+ */
+final class TruncationPoints
+{
+    private static final int END = 0;
+    private static final int LAST_SLOT = 1;
+    private static final int TIME = 2;
+    private static final int FIELDS = 3;
+
+    private final int shift;
+
+    /** Three values per point: the end of its record, the journal's last slot at that time, and replicated time. */
+    private final LongArrayList fields = new LongArrayList();
+
+    TruncationPoints(final int segmentLength)
+    {
+        this.shift = Integer.numberOfTrailingZeros(segmentLength);
+    }
+
+    /**
+     * Adds a point, unless its segment already has one. Truncating the journal at this point drops all slots through
+     * {@code lastSlot}, the journal's last slot when the mark was written.
+     */
+    void add(final long position, final long end, final long lastSlot, final long timeNs)
+    {
+        if (isMissingAt(position))
+        {
+            fields.addLong(end);
+            fields.addLong(lastSlot);
+            fields.addLong(timeNs);
+        }
+    }
+
+    /** Returns whether the newest segment, which contains this position, has no point yet. */
+    boolean isMissingAt(final long position)
+    {
+        // The record may end exactly at the segment boundary, so compare its last byte.
+        return fields.isEmpty() || fields.getLong(fields.size() - FIELDS + END) - 1 >> shift < position >> shift;
+    }
+
+    /**
+     * Returns the index of the last point at which the journal can be truncated, or -1. The point must be durable, and
+     * must retain all slots after {@code throughSlot} and all records from {@code neededPosition} on.
+     */
+    int find(final long throughSlot, final long neededPosition, final long durablePosition)
+    {
+        int found = -1;
+        for (int i = 0; i < fields.size() / FIELDS; i++)
+        {
+            final boolean isOldEnough = lastSlot(i) <= throughSlot && basePosition(i) <= neededPosition &&
+                fields.getLong(i * FIELDS + END) <= durablePosition;
+            if (isOldEnough)
+            {
+                found = i;
+            }
+        }
+        return found;
+    }
+
+    long lastSlot(final int i)
+    {
+        return fields.getLong(i * FIELDS + LAST_SLOT);
+    }
+
+    /** Returns the base position of the segment that contains a point. */
+    long basePosition(final int i)
+    {
+        return fields.getLong(i * FIELDS + END) - 1 >> shift << shift;
+    }
+
+    /** Returns the position of the last segment whose point is older than a replicated time, or 0 if there is none. */
+    long positionFrom(final long timeNs)
+    {
+        long position = 0;
+        for (int i = 0; i < fields.size() / FIELDS; i++)
+        {
+            if (fields.getLong(i * FIELDS + TIME) < timeNs)
+            {
+                position = basePosition(i);
+            }
+        }
+        return position;
+    }
+
+    /** Removes the points before index {@code i}. */
+    void removeBefore(final int i)
+    {
+        final int removed = i * FIELDS;
+        for (int from = removed; from < fields.size(); from++)
+        {
+            fields.setLong(from - removed, fields.getLong(from));
+        }
+        for (int k = 0; k < removed; k++)
+        {
+            fields.removeAt(fields.size() - 1);
+        }
+    }
+}

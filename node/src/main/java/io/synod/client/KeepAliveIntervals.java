@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client;
+
+/**
+ * The intervals of a client's keep-alives and connection attempts. They grow with the number of clients that share the
+ * channels, so that thousands of idle clients cost the members little.
+ */
+final class KeepAliveIntervals
+{
+    /**
+     * The mean time between keep-alives to a member, over all clients that share the channels. Up to 800 clients keep
+     * their configured interval.
+     */
+    private static final long SHARED_INTERVAL_NS = 250_000L;
+
+    /** The multiplier for hashing the time (Knuth, "The Art of Computer Programming", 6.4). */
+    private static final long SPREAD = 0x9E3779B97F4A7C15L;
+
+    /** The shared interval for named logs, where each keep-alive makes the member visit another log. */
+    private static final long NAMED_INTERVAL_NS = 4_000_000L;
+
+    private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
+
+    private final MemberLinks links;
+    private final ClientTimes times;
+    private final long sharedIntervalNs;
+    /** As reported by a member; 0 until then. */
+    private long sessionTimeoutNs;
+
+    KeepAliveIntervals(final MemberLinks links, final ClientTimes times)
+    {
+        this.links = links;
+        this.times = times;
+        sharedIntervalNs = links.isNamedLog() ? NAMED_INTERVAL_NS : SHARED_INTERVAL_NS;
+    }
+
+    void sessionTimeoutNs(final long timeoutNs)
+    {
+        sessionTimeoutNs = timeoutNs;
+    }
+
+    /** Added to the interval of keep-alives: up to a quarter of the session timeout. */
+    private long addedNs()
+    {
+        return Math.max(0, Math.min(links.sharers() * sharedIntervalNs, sessionTimeoutNs / 4) -
+            times.keepAliveIntervalNs());
+    }
+
+    long connectIntervalNs()
+    {
+        return times.connectIntervalNs() + addedNs() / 4;
+    }
+
+    /**
+     * The interval between attempts to connect to a replica of a named log. It starts short, because a log that was
+     * just created opens within milliseconds. It ends long for a replica that the client can do without.
+     */
+    long searchIntervalNs(final long soughtNs, final boolean hasLeader)
+    {
+        final long firstNs = Math.max(FIRST_SEARCH_INTERVAL_NS, links.sharers() * SHARED_INTERVAL_NS);
+        return Math.min(Math.max(firstNs, soughtNs / 4),
+            hasLeader ? memberTimeoutNs() : connectIntervalNs());
+    }
+
+    /** The keep-alives to named logs are due together, so that they share datagrams and wake the threads once. */
+    boolean isKeepAliveDue(final long sentNs, final long nowNs)
+    {
+        final long intervalNs = times.keepAliveIntervalNs() + addedNs();
+        return links.isNamedLog() ?
+            Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
+    }
+
+    /** Extended like the keep-alive interval, because an idle member sends only responses to keep-alives. */
+    long memberTimeoutNs()
+    {
+        return times.memberTimeoutNs() + addedNs();
+    }
+
+    /** The start of the next interval, with jitter, so that clients that connect together drift apart. */
+    long keepAliveSentNs(final long nowNs)
+    {
+        return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (addedNs() / 2 + 1);
+    }
+}

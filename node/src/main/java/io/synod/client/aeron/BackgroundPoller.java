@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+
+import io.synod.transport.aeron.Daemon;
+
+/**
+ * Polls the appenders, queriers and subscriptions that their application polls rarely. Connecting takes many round
+ * trips, and members drop silent clients, so these handles would otherwise make no progress. The background poller
+ * never calls a handler, and skips handles that are polled often. Its daemon thread runs while there are handles.
+ */
+final class BackgroundPoller
+{
+    /** A handle is neglected if it has not been polled for this long. */
+    private static final long NEGLECT_NS = 5_000_000L;
+    private static final long BUSY_NAP_NS = 1_000_000L;
+    private static final long IDLE_NAP_NS = 10_000_000L;
+    /** The nap once no handle has been neglected for {@link #ALERT_NS}, and after a failure. */
+    private static final long REST_NS = 100_000_000L;
+    private static final long ALERT_NS = 1_000_000_000L;
+    /** Each handle adds this much to the polling interval, so that thousands of idle handles cost little. */
+    private static final long SHARE_NS = 100_000L;
+
+    private final List<Ward> wards = new CopyOnWriteArrayList<>();
+    /** Null while there are no handles. Written under this object's monitor. */
+    private volatile Thread thread;
+
+    private static final class Ward
+    {
+        private final ClientConnection connection;
+        private final IntSupplier tend;
+        private volatile long dueNs = System.nanoTime();
+
+        private Ward(final ClientConnection connection, final IntSupplier tend)
+        {
+            this.connection = connection;
+            this.tend = tend;
+        }
+    }
+
+    synchronized void add(final ClientConnection connection, final IntSupplier tend)
+    {
+        wards.add(new Ward(connection, tend));
+        if (thread == null)
+        {
+            final Thread started = new Daemon("synod-caretaker").newThread(this::run);
+            started.start();
+            thread = started;
+        }
+    }
+
+    synchronized void remove(final ClientConnection connection)
+    {
+        if (wards.removeIf(ward -> ward.connection == connection) && wards.isEmpty())
+        {
+            LockSupport.unpark(thread);
+            thread = null;
+        }
+    }
+
+    private synchronized boolean isCurrent()
+    {
+        return thread == Thread.currentThread();
+    }
+
+    private void run()
+    {
+        long alertUntilNs = System.nanoTime();
+        while (isCurrent())
+        {
+            final long nowNs = System.nanoTime();
+            long napNs;
+            try
+            {
+                napNs = tendNeglected(nowNs);
+            }
+            catch (final Throwable ex)
+            {
+                // The application's next poll hits the same failure, and reports it.
+                LockSupport.parkNanos(this, REST_NS);
+                continue;
+            }
+            if (napNs < REST_NS)
+            {
+                alertUntilNs = nowNs + ALERT_NS;
+            }
+            else if (nowNs - alertUntilNs < 0)
+            {
+                napNs = IDLE_NAP_NS;
+            }
+            // An interrupt would end every later nap at once.
+            Thread.interrupted();
+            LockSupport.parkNanos(this, napNs);
+        }
+    }
+
+    /** Returns how long to nap. */
+    private long tendNeglected(final long nowNs)
+    {
+        ClientConnection neglected = null;
+        int workCount = 0;
+        for (final Ward ward : wards)
+        {
+            if (nowNs - ward.connection.attendedNs() >= NEGLECT_NS)
+            {
+                neglected = ward.connection;
+                workCount += nowNs - ward.dueNs >= 0 || neglected.hasNewAnswers() ? tend(ward, nowNs) : 0;
+            }
+        }
+        if (neglected == null)
+        {
+            return REST_NS;
+        }
+        // This also keeps the streams alive while a handler blocks.
+        return neglected.workShared() > 0 ? 0 : workCount > 0 ? BUSY_NAP_NS : IDLE_NAP_NS;
+    }
+
+    private int tend(final Ward ward, final long nowNs)
+    {
+        // If this throws, the other handles get their turn first.
+        ward.dueNs = nowNs + ALERT_NS;
+        final int workCount = ward.tend.getAsInt();
+        ward.dueNs = workCount > 0 ? nowNs : nowNs + wards.size() * SHARE_NS;
+        return workCount;
+    }
+}

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.diagnosis;
+
+import java.util.List;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MemberStatus;
+
+/** The members of the cluster as they report it themselves. The list that this command was given may be different. */
+final class ReportedMembers
+{
+    private final List<MemberAnswer> answers;
+    private long asked;
+    private long answering;
+    private long reached;
+    /** As reported by the members that answer; the members that were asked, if none answers. */
+    private long members;
+    /** The members that vote. */
+    private long voters;
+    /** The members that are heard by one that answers. */
+    private long heard;
+
+    ReportedMembers(final List<MemberAnswer> answers)
+    {
+        this.answers = answers;
+        int epoch = 0;
+        for (final MemberAnswer answer : answers)
+        {
+            final long bit = bitOf(answer);
+            asked |= bit;
+            reached |= answer.isThere() ? bit : 0;
+            if (answer.status() != null)
+            {
+                answering |= bit;
+                if (answer.status().epoch > epoch)
+                {
+                    voters = answer.status().voters;
+                }
+                epoch = Math.max(epoch, answer.status().epoch);
+                for (final MemberStatus.Peer peer : answer.status().peers)
+                {
+                    members = MemberSet.with(members, peer.memberId());
+                    if (peer.isHeard())
+                    {
+                        heard = MemberSet.with(heard, peer.memberId());
+                    }
+                }
+            }
+        }
+        if (members == 0)
+        {
+            members = asked;
+        }
+        if (voters == 0)
+        {
+            voters = members;
+        }
+    }
+
+    private static long bitOf(final MemberAnswer answer)
+    {
+        return MemberSet.of(answer.address().memberId());
+    }
+
+    /** Number of members that vote. */
+    int size()
+    {
+        return MemberSet.size(voters);
+    }
+
+    int quorum()
+    {
+        return size() / 2 + 1;
+    }
+
+    /** Number of voters that run. One that was not asked counts if another member hears it. */
+    int present()
+    {
+        return MemberSet.size((reached | heard & ~asked) & voters);
+    }
+
+    int answering()
+    {
+        return MemberSet.size((answering | heard & ~asked) & voters);
+    }
+
+    /** Whether it was asked, but is not a member of the cluster. */
+    boolean isStranger(final MemberAnswer answer)
+    {
+        return (bitOf(answer) & members) == 0;
+    }
+
+    /** Whether another member hears it, which means that it runs. */
+    boolean isHeard(final MemberAnswer answer)
+    {
+        return (bitOf(answer) & heard) != 0;
+    }
+
+    /** Whether the leader is a member that was not asked. */
+    boolean isLedByOneNotAsked()
+    {
+        return answers.stream()
+            .filter(answer -> answer.status() != null && answer.status().leaderBallot != Ballot.NONE)
+            .anyMatch(answer -> MemberSet.contains(heard & ~asked, Ballot.memberId(answer.status().leaderBallot)));
+    }
+
+    /** Compares the members that were asked with the cluster's membership. */
+    void look(final List<Symptom> symptoms)
+    {
+        final long notAsked = members & ~asked;
+        if (notAsked != 0)
+        {
+            symptoms.add(new Symptom(
+                named(notAsked, " was", " were") + " not asked: the cluster has members " + MemberSet.toString(members),
+                (heard & notAsked) == notAsked ? "the others hear them, but their state is unknown" :
+                    "the others do not hear " + MemberSet.toString(notAsked & ~heard) + ": stopped or unreachable",
+                "use the same --members as the members do"));
+        }
+        final long strangers = asked & ~members;
+        if (strangers != 0)
+        {
+            symptoms.add(new Symptom(
+                named(strangers, " is", " are") + " in --members, and not in the cluster: the cluster has members " +
+                    MemberSet.toString(members),
+                "no member that answers knows it, so this command's --members differs from theirs",
+                "use the same --members as the members do"));
+        }
+    }
+
+    private static String named(final long bits, final String one, final String many)
+    {
+        final String ids = MemberSet.toString(bits);
+        return MemberSet.size(bits) == 1 ? "member " + ids + one : "members " + ids + many;
+    }
+}

@@ -1,0 +1,224 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.diagnosis;
+
+import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
+import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.LogSize;
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.client.TruncationBlocker;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Keys;
+
+/** Formats the numbers of a status. */
+@Internal
+public final class StatusFormat
+{
+    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
+
+    private StatusFormat()
+    {
+    }
+
+    /** Prints a warning if the cluster is open to the whole network, and a hint about keys if no member answers. */
+    public static void printKeyAdvice(
+        final String keys, final List<? extends MemberAnswer> answers, final PrintWriter out)
+    {
+        if (answers.stream().allMatch(answer -> answer.status() == null && !answer.isThere()))
+        {
+            out.println("keys: " + perhaps(keys));
+        }
+        compareKeyFile(keys, answers, out);
+        final boolean isReached = answers.stream().anyMatch(answer ->
+            answer.status() != null && !answer.address().isLoopback());
+        if (isReached && keys.isEmpty())
+        {
+            out.println("open: the cluster has no key file, so anyone who can reach a member has full access; see " +
+                "'synod keys --help'");
+        }
+        else if (isReached && KeyFile.readIfNamed(keys).isOpen())
+        {
+            out.println("open: " + keys + " has the line 'open'; while the members' key files have it too, anyone " +
+                "who can reach a member has full access");
+        }
+    }
+
+    /** Members that agree with each other may still all have missed the operator's last change. */
+    private static void compareKeyFile(
+        final String file, final List<? extends MemberAnswer> answers, final PrintWriter out)
+    {
+        final Map<Long, Long> members = new KeyDiagnosis(answers).membersByFingerprint();
+        final Keys own = members.isEmpty() ? null : KeyFile.readIfNamed(file);
+        if (own != null && own.party().isMember())
+        {
+            members.remove(own.fingerprint());
+            members.forEach((fingerprint, ids) -> out.println("keys: " + file + " has fingerprint " +
+                Keys.fingerprintText(own.fingerprint()) + ", but the key file on " + members(ids) + " has " +
+                Keys.fingerprintText(fingerprint)));
+        }
+    }
+
+    /** As in {@code member 2} or {@code members 0, 1}. */
+    public static String members(final long ids)
+    {
+        return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
+    }
+
+    /** A hint on how credentials may explain that no member answers. Members never report that to strangers. */
+    public static String perhaps(final String keys)
+    {
+        return keys.isEmpty() ?
+            "a cluster with a key file answers only clients with credentials: add --keys FILE" :
+            "the credentials in " + keys + " may be withdrawn, or based on a secret that the members do not have: " +
+                "compare 'synod keys show' for this file and theirs";
+    }
+
+    public static String role(final MemberAnswer answer)
+    {
+        final MemberStatus status = answer.status();
+        final boolean isLearner =
+            status.voters != MemberSet.EMPTY && !MemberSet.contains(status.voters, answer.address().memberId());
+        return isLearner ? "learner" : status.role().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The role that the metric stands for. */
+    public static String role(final long role)
+    {
+        final Role[] roles = Role.values();
+        return role < 0 || role >= roles.length ? "?" : roles[(int)role].name().toLowerCase(Locale.ROOT);
+    }
+
+    public static String release(final MemberStatus status)
+    {
+        return status.release.isEmpty() ? "0.0.2 or older" : status.release;
+    }
+
+    /** Uses the alarm, so that it also works for a follower, which rejects no commands. */
+    public static boolean isDiskFull(final MemberStatus status)
+    {
+        return status.alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_FULL);
+    }
+
+    /** Why a log is not being truncated; the bare code if it comes from a later release. */
+    public static String blocker(final long code)
+    {
+        if (code < 0 || code >= TruncationBlocker.values().length)
+        {
+            return number(code);
+        }
+        final String reason = TruncationBlocker.of(code).reason();
+        return reason.isEmpty() ? "-" : reason;
+    }
+
+    public static String durability(final MemberStatus status)
+    {
+        return status.durability().name().toLowerCase(Locale.ROOT);
+    }
+
+    public static String ballot(final long ballot)
+    {
+        return ballot == Ballot.NONE ? "-" : Ballot.toString(ballot);
+    }
+
+    public static String bytes(final long bytes)
+    {
+        double value = bytes;
+        int unit = 0;
+        while (value >= 1024 && unit < UNITS.length - 1)
+        {
+            value /= 1024;
+            unit++;
+        }
+        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
+    }
+
+    /** Formats a duration in the largest unit that gives a value of at least two. */
+    public static String duration(final long seconds)
+    {
+        if (seconds < 120)
+        {
+            return seconds + " s";
+        }
+        final long minutes = seconds / 60;
+        if (minutes < 120)
+        {
+            return minutes + " min";
+        }
+        return minutes < 48 * 60 ? minutes / 60 + " h" : number(minutes / (24 * 60)) + " days";
+    }
+
+    /** When any member last served a complete backup. */
+    public static String lastBackup(final List<? extends MemberAnswer> answers)
+    {
+        final LongSummaryStatistics ages = answers.stream().filter(answer -> answer.status() != null)
+            .mapToLong(answer -> answer.status().backupAgeMs).filter(age -> age >= 0).summaryStatistics();
+        return ages.getCount() == 0 ? "none recorded" : duration(ages.getMin() / 1000) + " ago";
+    }
+
+    /** How fast a disk fills up, and when it will be full. */
+    public static String growth(final long freeBytes, final long growth)
+    {
+        if (growth == LogStatus.UNKNOWN)
+        {
+            return "growth not yet known";
+        }
+        final long seconds = LogStatus.secondsUntilFull(freeBytes, growth);
+        return seconds == LogStatus.NEVER ? "not filling up" :
+            "full in " + duration(seconds) + " at " + bytes(growth) + "/s";
+    }
+
+    public static String outcome(final long code)
+    {
+        final SnapshotOutcome outcome = SnapshotOutcome.of(code);
+        return outcome == null ? "?" : outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    public static String number(final long number)
+    {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    /** The greatest decided sequence that a member reports. */
+    public static long decidedSequence(final List<? extends MemberAnswer> answers)
+    {
+        return answers.stream().filter(answer -> answer.status() != null)
+            .mapToLong(answer -> answer.status().decidedSequence).max().orElse(0);
+    }
+
+    /** The member that says it leads at the greatest ballot; null if none does. */
+    public static <A extends MemberAnswer> A leader(final List<A> answers)
+    {
+        return answers.stream()
+            .filter(answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER)
+            .max(Comparator.comparingLong(answer -> answer.status().leaderBallot)).orElse(null);
+    }
+
+    public static String why(final MemberAnswer answer)
+    {
+        if (answer.status() != null)
+        {
+            return "answers";
+        }
+        return answer.isThere() ?
+            "reachable, but sends no status: it is waiting for other members, rejects this client (--cluster-name, " +
+                "ids in --members), or is stalled" :
+            "unreachable: no response from this address";
+    }
+
+    /** Such as {@code topic orders}. */
+    public static String nameOf(final LogSize size)
+    {
+        return (size.isTopic() ? "topic " : "log ") + size.name();
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.handle;
+
+/** A handle that one thread at a time uses. If it is closed during a use, it is released when that use ends. */
+public abstract class ExclusiveHandle implements Handle
+{
+    protected final UseLock use = new UseLock();
+
+    /** Releases the resources. Called once, and never during a use. */
+    protected abstract void releaseResources();
+
+    protected final void endUse()
+    {
+        if (use.endUse())
+        {
+            release();
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        if (use.close())
+        {
+            release();
+        }
+    }
+
+    /**
+     * Calls {@link #releaseResources} with the interrupt flag cleared, so that it still ends its session and saves its
+     * position.
+     */
+    protected final void release()
+    {
+        final boolean wasInterrupted = Thread.interrupted();
+        try
+        {
+            releaseResources();
+        }
+        finally
+        {
+            Interrupts.restore(wasInterrupted);
+        }
+    }
+
+    @Override
+    public final boolean isHandling()
+    {
+        return use.isMine();
+    }
+}

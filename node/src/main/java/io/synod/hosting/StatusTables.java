@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.hosting;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateTable;
+
+/** The state machine's tables for the status page, refreshed once a second while they are requested. */
+public final class StatusTables
+{
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private volatile boolean isWanted;
+    private volatile List<StateTable> tables = List.of();
+    private long madeNs = System.nanoTime() - INTERVAL_NS;
+
+    /** Returns the newest tables without blocking; empty on the first call. For any thread. */
+    public List<StateTable> get()
+    {
+        isWanted = true;
+        return tables;
+    }
+
+    /** For the thread that uses the machine. */
+    void work(final ReplicatedStateMachine machine, final long nowNs)
+    {
+        if (!isWanted || nowNs - madeNs < INTERVAL_NS)
+        {
+            return;
+        }
+        isWanted = false;
+        madeNs = nowNs;
+        try
+        {
+            tables = List.copyOf(machine.tables());
+        }
+        catch (final RuntimeException ex)
+        {
+            tables = List.of(new StateTable("State", List.of(), List.of(), "cannot be shown: " + ex));
+        }
+    }
+}

@@ -1,0 +1,334 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.machine;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.util.ArrayDeque;
+
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.ExpandableRingBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Retains the state machine's latest answers to each session, on every member, so that the next leader can resend them.
+ * A client never has more unanswered requests than are retained here, and confirms the answers that it has received. A
+ * command without a reply has an empty answer. One thread at a time may use it.
+ * <p>
+ * Long answers would use too much memory, so each session also has a byte limit. An answer is dropped once it and the
+ * later ones exceed that limit. This depends only on the log, so all members drop the same answers, whatever the client
+ * has confirmed to them. Answers up to {@link #SHORT_LENGTH} never reach the limit. Clients keep fewer requests in
+ * flight when answers are long ({@code ReplyLengths}), but cannot predict an answer's length. A client that asks for a
+ * dropped answer is notified that it is lost.
+ */
+public final class ReplyCache
+{
+    private static final int REQUEST_OFFSET = 0;
+    private static final int SEQUENCE_OFFSET = 8;
+    private static final int HEADER_LENGTH = 16;
+
+    /** The longest answer that earlier releases support. */
+    static final int SHORT_LENGTH = 16 << 10;
+
+    /** The minimum of a session's byte limit. */
+    private static final int MIN_LIMIT = 1 << 24;
+
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+    /** The memory that a session keeps while it has no answers. */
+    private static final int IDLE_BYTES = 1 << 12;
+
+    /** The answers to one session, oldest first. */
+    private static final class Session
+    {
+        private final ExpandableRingBuffer answers =
+            new ExpandableRingBuffer(0, ExpandableRingBuffer.MAX_CAPACITY, false);
+        /** The total length of the answers. */
+        private long bytes;
+        /** The client has the answers up to this request. */
+        private long takenThrough;
+        /** Whether its client has asked this member for every answer. */
+        private boolean isAsked;
+        /** The next request whose answer is resent. */
+        private long againFrom;
+    }
+
+    private final int window;
+    private final long maxBytes;
+    private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
+    private final ArrayDeque<Long> again = new ArrayDeque<>();
+    private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
+    private final ExpandableRingBuffer.MessageConsumer dropper = this::dropIfPast;
+    private final ExpandableRingBuffer.MessageConsumer repeater = this::repeat;
+    private Session dropping;
+    private long dropThrough;
+    private long repeatedId;
+    private Session repeated;
+    private ReplySink sink;
+    /** Whether back pressure interrupted the resending of answers. */
+    private boolean isCut;
+
+    /** The window is the maximum number of unanswered requests per session. */
+    public ReplyCache(final int window)
+    {
+        this(window, Math.max(MIN_LIMIT, (long)window * SHORT_LENGTH));
+    }
+
+    /** {@code maxBytes} is the byte limit per session, and must be at least the maximum length of an answer. */
+    ReplyCache(final int window, final long maxBytes)
+    {
+        this.window = window;
+        this.maxBytes = maxBytes;
+    }
+
+    void open(final long sessionId)
+    {
+        sessions.put(sessionId, new Session());
+    }
+
+    void close(final long sessionId)
+    {
+        sessions.remove(sessionId);
+    }
+
+    /** Keeps the answer to a command. Returns whether the client wants to have it even if it is empty. */
+    boolean add(
+        final long sessionId,
+        final long requestId,
+        final long sequence,
+        final DirectBuffer buffer,
+        final int offset,
+        final int length)
+    {
+        Session session = sessions.get(sessionId);
+        if (session == null)
+        {
+            // The session was opened before a snapshot in the old format, which lacks this table.
+            session = new Session();
+            sessions.put(sessionId, session);
+        }
+        session.bytes += length;
+        drop(session, requestId - window);
+        scratch.putLong(REQUEST_OFFSET, requestId);
+        scratch.putLong(SEQUENCE_OFFSET, sequence);
+        scratch.putBytes(HEADER_LENGTH, buffer, offset, length);
+        session.answers.append(scratch, 0, HEADER_LENGTH + length);
+        // A member that replays its log applies commands whose answers the client already has.
+        return session.isAsked && requestId >= session.againFrom;
+    }
+
+    /** A client has all answers up to a request, inclusive. */
+    public void onTaken(final long sessionId, final long throughRequest)
+    {
+        final Session session = sessions.get(sessionId);
+        if (session != null)
+        {
+            session.takenThrough = Math.max(session.takenThrough, throughRequest);
+            drop(session, throughRequest);
+            if (session.answers.isEmpty() && session.answers.capacity() > IDLE_BYTES)
+            {
+                session.answers.reset(IDLE_BYTES);
+            }
+        }
+    }
+
+    private void drop(final Session session, final long throughRequest)
+    {
+        dropping = session;
+        dropThrough = throughRequest;
+        session.answers.consume(dropper, Integer.MAX_VALUE);
+    }
+
+    private boolean dropIfPast(
+        final MutableDirectBuffer buffer, final int offset, final int length, final int headOffset)
+    {
+        final boolean isPast = buffer.getLong(offset + REQUEST_OFFSET) <= dropThrough || dropping.bytes > maxBytes;
+        dropping.bytes -= isPast ? length - HEADER_LENGTH : 0;
+        return isPast;
+    }
+
+    /**
+     * Called when a client asks for every answer from a request on. {@link Applier#work} resends the retained ones
+     * before it applies more commands.
+     */
+    public void onAsked(final long sessionId, final long fromRequest)
+    {
+        final Session session = sessions.get(sessionId);
+        if (session != null)
+        {
+            session.isAsked = true;
+            session.againFrom = Math.max(fromRequest, session.takenThrough + 1);
+            if (!again.contains(sessionId))
+            {
+                again.add(sessionId);
+            }
+        }
+    }
+
+    /** Whether answers are waiting to be resent. */
+    boolean isRepeating()
+    {
+        return !again.isEmpty();
+    }
+
+    /** Resends the answers that clients asked for. Returns false if back pressure has left some unsent. */
+    boolean repeat(final ReplySink results)
+    {
+        while (!again.isEmpty())
+        {
+            isCut = false;
+            repeatedId = again.peek();
+            repeated = sessions.get(repeatedId);
+            sink = results;
+            if (repeated != null)
+            {
+                repeated.answers.forEach(repeater, Integer.MAX_VALUE);
+            }
+            if (isCut || !results.makeRoom())
+            {
+                return false;
+            }
+            again.remove();
+        }
+        return true;
+    }
+
+    private boolean repeat(
+        final MutableDirectBuffer buffer, final int offset, final int length, final int headOffset)
+    {
+        final long requestId = buffer.getLong(offset + REQUEST_OFFSET);
+        if (requestId < repeated.againFrom)
+        {
+            return true;
+        }
+        if (!sink.makeRoom())
+        {
+            isCut = true;
+            return false;
+        }
+        if (requestId > repeated.againFrom)
+        {
+            // A session has no gaps, so the answers in between were dropped.
+            sink.onResultAgain(repeatedId, requestId - 1, ReplySink.LOST, NOTHING, 0, 0);
+            repeated.againFrom = requestId;
+            return repeat(buffer, offset, length, headOffset);
+        }
+        sink.onResultAgain(repeatedId, requestId, buffer.getLong(offset + SEQUENCE_OFFSET),
+            buffer, offset + HEADER_LENGTH, length - HEADER_LENGTH);
+        repeated.againFrom = requestId + 1;
+        return true;
+    }
+
+    /**
+     * Serializes all answers for a snapshot: the number of sessions; for each session its id and its number of answers;
+     * and for each answer its length, request id, sequence and bytes.
+     */
+    DirectBuffer copy()
+    {
+        final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
+        final int[] at = {Integer.BYTES};
+        copy.putInt(0, sessions.size());
+        sessions.forEach((final Long sessionId, final Session session) ->
+        {
+            copy.putLong(at[0], sessionId);
+            final int countAt = at[0] + Long.BYTES;
+            at[0] = countAt + Integer.BYTES;
+            copy.putInt(countAt, 0);
+            session.answers.forEach((buffer, offset, length, headOffset) ->
+            {
+                copy.putInt(countAt, copy.getInt(countAt) + 1);
+                copy.putInt(at[0], length);
+                copy.putBytes(at[0] + Integer.BYTES, buffer, offset, length);
+                at[0] += Integer.BYTES + length;
+                return true;
+            }, Integer.MAX_VALUE);
+        });
+        return new UnsafeBuffer(copy.byteArray(), 0, at[0]);
+    }
+
+    /** Replaces all answers with a snapshot's. */
+    void replaceBy(final DirectBuffer copy)
+    {
+        sessions.clear();
+        again.clear();
+        int at = Integer.BYTES;
+        for (int left = copy.capacity() == 0 ? 0 : copy.getInt(0); left > 0; left--)
+        {
+            final Session session = new Session();
+            sessions.put(copy.getLong(at), session);
+            final int count = copy.getInt(at + Long.BYTES);
+            at += Long.BYTES + Integer.BYTES;
+            for (int i = 0; i < count; i++)
+            {
+                final int length = copy.getInt(at);
+                session.answers.append(copy, at + Integer.BYTES, length);
+                session.bytes += length - HEADER_LENGTH;
+                at += Integer.BYTES + length;
+            }
+        }
+    }
+
+    /** Whether any answer is too long for earlier releases. */
+    static boolean hasLongReply(final DirectBuffer copy)
+    {
+        int at = Integer.BYTES;
+        for (int left = copy.capacity() == 0 ? 0 : copy.getInt(0); left > 0; left--)
+        {
+            final int count = copy.getInt(at + Long.BYTES);
+            at += Long.BYTES + Integer.BYTES;
+            for (int i = 0; i < count; i++)
+            {
+                final int length = copy.getInt(at);
+                if (length > HEADER_LENGTH + SHORT_LENGTH)
+                {
+                    return true;
+                }
+                at += Integer.BYTES + length;
+            }
+        }
+        return false;
+    }
+
+    /** Reads what {@link #copy} has made. */
+    static DirectBuffer read(final DataInputStream in) throws IOException
+    {
+        final int length = in.readInt();
+        final byte[] bytes = in.readNBytes(Math.max(length, 0));
+        if (bytes.length != length)
+        {
+            throw new EOFException("answers: " + bytes.length + " bytes of " + length);
+        }
+        final DirectBuffer copy = new UnsafeBuffer(bytes);
+        if (length > 0 && !isWellFormed(copy))
+        {
+            throw new IOException("the replies in the snapshot are malformed: use another snapshot");
+        }
+        return copy;
+    }
+
+    /** Whether the counts and lengths in a copy add up to its length. */
+    private static boolean isWellFormed(final DirectBuffer copy)
+    {
+        long at = Integer.BYTES;
+        for (int left = copy.capacity() < at ? 0 : copy.getInt(0); left > 0; left--)
+        {
+            at += Long.BYTES + Integer.BYTES;
+            if (at > copy.capacity())
+            {
+                return false;
+            }
+            for (int count = copy.getInt((int)at - Integer.BYTES); count > 0; count--)
+            {
+                if (at + Integer.BYTES > copy.capacity() || copy.getInt((int)at) < HEADER_LENGTH)
+                {
+                    return false;
+                }
+                at += Integer.BYTES + (long)copy.getInt((int)at);
+            }
+        }
+        return at == copy.capacity();
+    }
+}

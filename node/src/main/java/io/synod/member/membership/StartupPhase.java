@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.membership;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.transport.HelloInbox;
+
+/** A member's startup phase, which lasts until it knows the membership and may participate. */
+public interface StartupPhase extends HelloInbox
+{
+    /** Sends the messages that are due. */
+    int work(long nowNs);
+
+    /** Whether the membership is known, so that this member may participate. */
+    boolean isFormed();
+
+    /** The set of members that have not been heard from yet. */
+    long missing();
+
+    /** Called when a member of a running cluster sends protocol messages to this member. */
+    default void onNeighbour(final int from)
+    {
+        // Hellos and admissions carry more information.
+    }
+
+    /** Called when a member of a running cluster reports its membership. */
+    default void onAdmission(final int from, final long fromSlot, final long formation, final DirectBuffer description)
+    {
+        // Only matters to a member that may have to apply for admission.
+    }
+
+    /** The members, once {@link #isFormed} holds. */
+    KnownMembers members();
+}

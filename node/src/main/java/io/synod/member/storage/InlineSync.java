@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.storage;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Syncs the journal on the replica thread while that thread is idle. With few commands in flight it would only wait for
+ * the syncer thread, and each thread would have to wake the other.
+ * <p>
+ * The syncer thread takes over under load, and for a while after a slow fsync, so that a slow disk does not keep
+ * delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes take
+ * longer than its own fsync, and the replica thread must receive them.
+ */
+public final class InlineSync
+{
+    /** A third of the default heartbeat interval. */
+    static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** The pause after an fsync that took {@link #SLOW_NS}. It grows with the square of the fsync's duration. */
+    static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
+    static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
+    private static final long MAX_TIMES = 1000;
+
+    private final BooleanSupplier tryForce;
+    private final Runnable wakeSyncer;
+    private final NanoClock clock;
+    private boolean isPaused;
+    private long pauseNs;
+    private long pauseStartNs;
+    /** Whether the last iteration left unsynced records. */
+    private boolean isLeft;
+
+    /** {@code tryForce} syncs the journal, or returns false if the syncer thread is already busy. */
+    public InlineSync(final BooleanSupplier tryForce, final Runnable wakeSyncer, final NanoClock clock)
+    {
+        this.tryForce = tryForce;
+        this.wakeSyncer = wakeSyncer;
+        this.clock = clock;
+    }
+
+    /**
+     * Syncs the journal if this thread is idle, or leaves that to the syncer thread. Call this after each iteration.
+     * {@code needsVotes} is true for a leader that needs other members' votes.
+     */
+    public boolean work(final boolean isForced, final boolean isIdle, final boolean needsVotes)
+    {
+        if (isForced)
+        {
+            isLeft = false;
+            return false;
+        }
+        if (needsVotes)
+        {
+            wakeSyncer.run();
+            return false;
+        }
+        final long startNs = clock.nanoTime();
+        isPaused = isPaused && startNs - pauseStartNs < pauseNs;
+        if (isIdle && !isPaused && tryForce.getAsBoolean())
+        {
+            isLeft = false;
+            onForced(startNs, clock.nanoTime());
+            return true;
+        }
+        // Wait one iteration before waking the syncer: with one command in flight, the next one is idle.
+        if (isLeft || isPaused)
+        {
+            wakeSyncer.run();
+        }
+        isLeft = true;
+        return false;
+    }
+
+    private void onForced(final long startNs, final long endNs)
+    {
+        final long times = Math.min(MAX_TIMES, (endNs - startNs) / SLOW_NS);
+        isPaused = times > 0;
+        pauseNs = Math.min(MAX_PAUSE_NS, times * times * PAUSE_NS);
+        pauseStartNs = endNs;
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.process;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import io.synod.StateLimit;
+import io.synod.client.futures.LogFutures;
+import io.synod.client.futures.Outcome;
+import io.synod.member.metrics.Alarms;
+import io.synod.transport.aeron.Daemon;
+import io.synod.transport.client.AlarmKind;
+
+/** Submits the commands that a state machine's {@link StateLimit} requests, and publishes its alarm. */
+public final class StateMaintenance implements Runnable
+{
+    private final StateLimit limit;
+    private final LogFutures futures;
+    private final Alarms alarms;
+    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+
+    public StateMaintenance(final StateLimit limit, final LogFutures futures, final Alarms alarms)
+    {
+        this.limit = limit;
+        this.futures = futures;
+        this.alarms = alarms;
+    }
+
+    /** Called repeatedly, by one thread. */
+    @Override
+    public void run()
+    {
+        final String alarm = limit.alarm();
+        if (alarm == null)
+        {
+            alarms.clear(AlarmKind.STATE_FULL);
+        }
+        else
+        {
+            alarms.raise(AlarmKind.STATE_FULL, alarm);
+        }
+        final byte[] command = last.isDone() ? limit.ownCommand() : null;
+        if (command != null)
+        {
+            last = CompletableFuture.runAsync(() -> submit(command), StateMaintenance::startThread);
+        }
+    }
+
+    /** Uses a new thread, because a submission can block without a leader, and the caller must not. */
+    private static void startThread(final Runnable submission)
+    {
+        Daemon.start("synod-state-upkeep", submission);
+    }
+
+    private void submit(final byte[] command)
+    {
+        try
+        {
+            futures.commands().add(command, Outcome.NOTHING).join();
+        }
+        catch (final InterruptedException | IllegalStateException | CompletionException ex)
+        {
+            // The node is closing, or the command is lost. The limit returns it again if it is still needed.
+        }
+    }
+}

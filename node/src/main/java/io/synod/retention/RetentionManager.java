@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.retention;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.synod.annotation.Internal;
+import io.synod.replica.Replica;
+import io.synod.snapshot.SnapshotInfo;
+import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.SnapshotEncoder;
+import io.synod.transport.SnapshotInbox;
+import io.synod.transport.client.SnapshotAnswer;
+import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.client.TruncationBlocker;
+
+/**
+ * The replica thread's part of log retention. It takes snapshots, and truncates the log up to the older of the two
+ * newest or, if it cannot wait for two, up to one that was verified. It fetches a snapshot from a peer if no peer's log
+ * reaches back far enough.
+ */
+@Internal
+public final class RetentionManager extends RetentionPart
+{
+    /** Limits how often {@link #blocker} is recomputed, which needs a search of the log. */
+    private static final long BLOCKER_INTERVAL_NS = 1_000_000_000L;
+
+    private RetentionConfig config;
+    private final SnapshotTaker taker;
+    private final SnapshotRequest order;
+    private final SnapshotFetch fetch;
+    private final ReleasedCommands released;
+    private final Truncation truncation;
+    private final FullDisk fullDisk;
+    private final TruncationSnapshot cover;
+    private final Cleaner cleaner;
+    private long leftBytes = -1;
+    private TruncationBlocker blocker = TruncationBlocker.NOTHING;
+    private long blockerCheckedNs = Long.MIN_VALUE / 2;
+    private long retainedPosition;
+    private long lookedPosition;
+    private List<SnapshotInfo> lookedSnapshots = List.of();
+
+    /** A keeper's dependencies. The machine is null if the member hosts none. */
+    public record Parts(
+        Replica replica,
+        TruncatableLog log,
+        SnapshotSource machine,
+        SnapshotStore store,
+        SnapshotMailbox mailbox,
+        SnapshotEncoder wire,
+        Executor writer,
+        Consumer<Throwable> reports)
+    {
+    }
+
+    /** After {@code patienceNs} without progress, another peer is asked for a snapshot. */
+    public RetentionManager(final RetentionConfig config, final Parts parts, final long patienceNs)
+    {
+        super(parts);
+        this.config = config;
+        released = new ReleasedCommands(
+            replica.memberId(), replica.view().group(), log, parts.wire());
+        fetch = new SnapshotFetch(parts, released, this::onWanted, patienceNs);
+        fetch.allowReplacingLog(config.isLimited() || machine != null);
+        taker = new SnapshotTaker(parts, fetch, config.snapshotInterval());
+        order = new SnapshotRequest(taker, store);
+        truncation = new Truncation(config, parts, released);
+        fullDisk = new FullDisk(parts, truncation, taker);
+        cover = new TruncationSnapshot(parts, taker);
+        cleaner = new Cleaner(parts, truncation, cover);
+        cleaner.retain(config.ageNs(), false);
+    }
+
+    /** Takes turns with the other logs of a node for the snapshots that only serve to delete records. */
+    public void share(final SnapshotThrottle turns)
+    {
+        cover.share(turns);
+    }
+
+    /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
+    public void retain(final RetentionConfig newConfig, final long maxBytes)
+    {
+        // A state machine keeps the safety of two snapshots unless an operator has changed the limits.
+        final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
+        config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
+        truncation.retain(config, maxBytes);
+        fetch.allowReplacingLog(isLimited() || machine != null);
+        taker.interval(config.snapshotInterval());
+        cleaner.retain(config.ageNs(), config.isLimited() && (isChanged || machine == null));
+        lookedSnapshots = List.of();
+        blockerCheckedNs -= BLOCKER_INTERVAL_NS;
+    }
+
+    /** The inbox for snapshot transfer messages. */
+    public SnapshotInbox inbox()
+    {
+        return fetch;
+    }
+
+    /** Does the work that is due. */
+    public int work(final long nowNs)
+    {
+        released.work(nowNs);
+        leaveRoom();
+        final boolean isTruncating = isTruncating();
+        final int workCount = fetch.work(nowNs) + taker.work(isTruncating);
+        order.work();
+        return workCount + findBlocker(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
+            cleaner.work(nowNs);
+    }
+
+    /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
+    public long restNs()
+    {
+        final boolean isMachineBehind = machine != null && machine.appliedThrough() < replica.decidedThrough();
+        if (taker.isAtWork() || fetch.isAtWork() || isMachineBehind)
+        {
+            return 0;
+        }
+        // Once a second: check a full disk, repeat the released sequence, and update the hold.
+        final boolean isBlockerStale = retainedPosition != log.tailPosition();
+        final long restNs =
+            log.isOutOfRoom() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
+        return Math.min(restNs, cleaner.restNs());
+    }
+
+    /**
+     * Keeps new journal files from using the space that the next snapshot needs. On a full disk that is mostly the
+     * space of an older snapshot, which is free while the new one is written.
+     */
+    private void leaveRoom()
+    {
+        final long needed = store.lackingReserve() +
+            (log.isOutOfRoom() && taker.isAtWork() ? store.expectedLength() : 0);
+        if (needed != leftBytes)
+        {
+            leftBytes = needed;
+            log.leave(needed);
+        }
+    }
+
+    /**
+     * Records that this member's application no longer needs the commands up to a sequence, inclusive; 0 for none. This
+     * has an effect only without a state machine and without retention limits.
+     */
+    public void release(final long throughSequence)
+    {
+        released.release(replica.memberId(), throughSequence);
+    }
+
+    /**
+     * Takes a snapshot for a client, which repeats its request with the same nonce until it is written. Returns the
+     * snapshot's progress, or why there is none.
+     */
+    public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
+    {
+        return order.take(connectionId, nonce);
+    }
+
+    /** Why the log is not being truncated; {@link TruncationBlocker#NOTHING} if nothing prevents it. */
+    public TruncationBlocker blocker()
+    {
+        return blocker;
+    }
+
+    private int findBlocker(final long nowNs)
+    {
+        if (nowNs - blockerCheckedNs < BLOCKER_INTERVAL_NS)
+        {
+            return 0;
+        }
+        blockerCheckedNs = nowNs;
+        retainedPosition = log.tailPosition();
+        final TruncationBlocker before = blocker;
+        blocker = currentBlocker();
+        return blocker == before ? 0 : 1;
+    }
+
+    private TruncationBlocker currentBlocker()
+    {
+        if (machine != null && machine.isUnsupported())
+        {
+            return TruncationBlocker.MACHINE;
+        }
+        return isTruncating() ? truncation.blocker() : TruncationBlocker.WHOLE_LOG;
+    }
+
+    private boolean isTruncating()
+    {
+        return isLimited() || machine != null || released.throughSequence() > 0;
+    }
+
+    private boolean isLimited()
+    {
+        return config.isLimited() || truncation.isCapped();
+    }
+
+    /** Number of snapshots that were due since the last one succeeded; 0 if none are wanted. */
+    public long missedSnapshots()
+    {
+        final boolean isWanted = isLimited() || released.throughSequence() > 0 ||
+            machine != null && !machine.isUnsupported();
+        return isWanted ? taker.missed() : 0;
+    }
+
+    public SnapshotOutcome snapshotOutcome()
+    {
+        return taker.outcome();
+    }
+
+    /** A peer needs a snapshot to continue. Takes one if none covers the slot. */
+    private void onWanted(final long slot)
+    {
+        if (store.list().isEmpty() || store.list().get(0).head().slot() < slot)
+        {
+            taker.start();
+        }
+    }
+
+    /** Checks after each snapshot, and otherwise only after some growth, because only whole files can be deleted. */
+    private int truncate()
+    {
+        final long tail = log.tailPosition();
+        final List<SnapshotInfo> snapshots = store.list();
+        if (snapshots == lookedSnapshots && tail - lookedPosition < config.snapshotInterval() / 16)
+        {
+            return 0;
+        }
+        lookedPosition = tail;
+        lookedSnapshots = snapshots;
+        if (snapshots.size() < SnapshotTaker.SNAPSHOTS_KEPT)
+        {
+            return 0;
+        }
+        return truncation.run(snapshots.get(SnapshotTaker.SNAPSHOTS_KEPT - 1).head().slot()) ? 1 : 0;
+    }
+}

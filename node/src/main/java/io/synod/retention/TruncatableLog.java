@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.retention;
+
+import io.synod.annotation.Internal;
+import io.synod.protocol.Entry;
+
+/** The journal of a member, as far as truncation is concerned. For the replica's thread. */
+@Internal
+public interface TruncatableLog
+{
+    /** Result of {@link #sequenceBehind} if the entry cannot be read. */
+    long UNKNOWN = 0;
+
+    /** End of the journal, as a position in bytes. */
+    long tailPosition();
+
+    /** The end of the records that are durable. */
+    long durablePosition();
+
+    /** The position of the first file that is not truncated. */
+    long firstPosition();
+
+    /** The nominal length of each file. */
+    int segmentLength();
+
+    /** Grows like {@link #tailPosition}, except when a file is closed early. */
+    long appendedBytes();
+
+    /** The position after which the records take this many bytes; negative if all of them take fewer. */
+    long positionKeeping(long bytes);
+
+    /** The position of a slot's record; 0 if there is none. */
+    long positionOf(long slot);
+
+    /** Reads an entry without its body. Returns false if there is none. */
+    boolean readHeader(long slot, Entry into);
+
+    /** The first slot that is not truncated; at least 1. */
+    long firstSlotKept();
+
+    /**
+     * The position from which the journal has all records since a replicated time, in nanoseconds since 1970; 0 if that
+     * is not known.
+     */
+    long positionFrom(long timeNs);
+
+    /** The sequence of the first command after a slot: at least 1, or {@link #UNKNOWN}. */
+    long sequenceBehind(long slot);
+
+    /** Removes old slots, as far as whole files can be removed. Keeps the records from {@code neededPosition} on. */
+    boolean truncate(long throughSlot, long neededPosition);
+
+    /** Truncates slots without removing their records. A restart brings them back while their file exists. */
+    void dropThrough(long slot);
+
+    /** Whether a file that is not truncated has records of truncated slots. */
+    boolean hasDroppedRecords();
+
+    /** Begins to close the file that is appended to, if it has records of truncated slots. */
+    void closeFileWithDroppedRecords();
+
+    /** Deletes all copies of the records in truncated files. */
+    void eraseTruncated();
+
+    /** Whether {@link #truncate} would remove anything, which requires a whole file that is old enough. */
+    default boolean isTruncatable(final long throughSlot, final long neededPosition)
+    {
+        return false;
+    }
+
+    /** Whether the disk has no space for the log's next file. Commands may still fit into the last one. */
+    default boolean isOutOfRoom()
+    {
+        return false;
+    }
+
+    /** Leaves this many bytes free on the disk when new files are made. */
+    default void leave(final long bytes)
+    {
+        // By default the log does not compete for disk space.
+    }
+}

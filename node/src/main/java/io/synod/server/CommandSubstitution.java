@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.server;
+
+import java.nio.ByteOrder;
+
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.CommandList;
+
+/** Applies a check of single commands to each command of an atomic append. */
+final class CommandSubstitution
+{
+    @FunctionalInterface
+    interface Check
+    {
+        /** Returns the same buffer to keep the command, another buffer to replace it, or null to reject it. */
+        DirectBuffer apply(DirectBuffer buffer, int offset, int length);
+    }
+
+    private CommandSubstitution()
+    {
+    }
+
+    /** Returns the same buffer if all commands are kept, null if one is rejected, or else a new {@link CommandList}. */
+    static DirectBuffer in(final DirectBuffer list, final int offset, final int length, final Check check)
+    {
+        ExpandableArrayBuffer changed = null;
+        int changedLength = 0;
+        int at = offset;
+        while (at < offset + length)
+        {
+            final int commandLength = CommandList.lengthAt(list, at);
+            final int from = at + CommandList.HEAD_LENGTH;
+            final DirectBuffer command = check.apply(list, from, commandLength);
+            if (command == null)
+            {
+                return null;
+            }
+            if (command != list && changed == null)
+            {
+                changed = new ExpandableArrayBuffer(length);
+                changedLength = at - offset;
+                changed.putBytes(0, list, offset, changedLength);
+            }
+            if (changed != null)
+            {
+                final int newLength = command == list ? commandLength : command.capacity();
+                changed.putInt(changedLength, newLength, ByteOrder.LITTLE_ENDIAN);
+                changedLength += CommandList.HEAD_LENGTH;
+                changed.putBytes(changedLength, command, command == list ? from : 0, newLength);
+                changedLength += newLength;
+            }
+            at = from + commandLength;
+        }
+        return changed == null ? list : new UnsafeBuffer(changed.byteArray(), 0, changedLength);
+    }
+}

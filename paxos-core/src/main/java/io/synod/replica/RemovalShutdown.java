@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.replica;
+
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.role.Links;
+
+/**
+ * Decides when a removed member may shut down. It keeps participating until the others know of its removal. Its own
+ * vote may have decided the removal, and if it stopped earlier, the others could wait for that vote forever.
+ */
+final class RemovalShutdown
+{
+    private static final long NOT_YET = Long.MAX_VALUE;
+
+    private final int memberId;
+    private final long ownDigest;
+    private final long patienceNs;
+    private final Group group;
+    private final Step step;
+    private final Links links;
+    private long knownSinceNs = NOT_YET;
+
+    /** The group must still have the membership that the member started with, which identifies this incarnation. */
+    RemovalShutdown(final ReplicaConfig config, final Group group, final Step step, final Links links)
+    {
+        memberId = config.memberId();
+        ownDigest = group.digest(memberId);
+        patienceNs = config.timing().leaderTimeoutNs();
+        this.group = group;
+        this.step = step;
+        this.links = links;
+    }
+
+    boolean isRemoved()
+    {
+        return !group.membership().isMember(memberId) || group.digest(memberId) != ownDigest;
+    }
+
+    /**
+     * Whether enough of the other voters have known of the removal for a while. They report only what is durable,
+     * except for releases before 0.1.0, which need this delay for their fsync.
+     */
+    boolean checkOver()
+    {
+        if (!isRemoved() || !isKnown())
+        {
+            knownSinceNs = NOT_YET;
+            return false;
+        }
+        knownSinceNs = Math.min(knownSinceNs, step.nowNs());
+        return step.nowNs() - knownSinceNs >= patienceNs;
+    }
+
+    private boolean isKnown()
+    {
+        final long voters = MemberSet.without(group.voters(), memberId);
+        int count = 0;
+        for (int id = MemberSet.first(voters); id != MemberSet.NOBODY; id = MemberSet.next(voters, id))
+        {
+            count += links.isHeard(id, step.nowNs()) && links.decidedThrough(id) >= group.fromSlot() ? 1 : 0;
+        }
+        return count >= group.quorum().both();
+    }
+}

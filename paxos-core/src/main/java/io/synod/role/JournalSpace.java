@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.role;
+
+import io.synod.annotation.Internal;
+import io.synod.port.Journal;
+
+/**
+ * Tracks whether this member's journal has space for commands. The next segment may only be late, so the journal counts
+ * as full only after space has been lacking for a while. Space returns a whole segment at a time, so the state does not
+ * flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
+ */
+@Internal
+public final class JournalSpace
+{
+    /** Shorter than a client's leader timeout, because a waiting command blocks the messages queued behind it. */
+    static final long LATE_NS = 400_000_000L;
+
+    private static final long HAS_ROOM = Long.MAX_VALUE;
+
+    private final Journal journal;
+    private final int maxBatchLength;
+    private long lackingSinceNs = HAS_ROOM;
+    private boolean isExcused;
+    private boolean isFull;
+
+    /** The journal has space if the longest batch fits, because a leader must be able to take any command. */
+    public JournalSpace(final Journal journal, final int maxBatchLength)
+    {
+        this.journal = journal;
+        this.maxBatchLength = maxBatchLength;
+    }
+
+    public void watch(final long nowNs)
+    {
+        if (journal.prepareRoom(maxBatchLength))
+        {
+            lackingSinceNs = HAS_ROOM;
+            isExcused = false;
+        }
+        else if (lackingSinceNs == HAS_ROOM)
+        {
+            lackingSinceNs = nowNs;
+        }
+        isFull = lackingSinceNs != HAS_ROOM && nowNs - lackingSinceNs >= LATE_NS;
+    }
+
+    /**
+     * Discounts a process pause, during which the next segment could not be created either. Only one pause is
+     * discounted until there is space again, or repeated pauses would hide a full disk.
+     */
+    public void onPause(final long pauseNs)
+    {
+        if (lackingSinceNs != HAS_ROOM && !isExcused)
+        {
+            lackingSinceNs += pauseNs;
+            isExcused = true;
+        }
+    }
+
+    /** Whether there is no space right now, which is reason enough to prefer another leader. */
+    public boolean isLacking()
+    {
+        return lackingSinceNs != HAS_ROOM;
+    }
+
+    /** Whether space has been lacking for so long that the disk is considered full. */
+    public boolean isFull()
+    {
+        return isFull;
+    }
+}

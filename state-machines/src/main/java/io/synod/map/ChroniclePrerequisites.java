@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.map;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+
+/** Checks Chronicle Map's prerequisites, because its own errors for missing ones are misleading. */
+final class ChroniclePrerequisites
+{
+    private static final String MAP = "net.openhft.chronicle.map.ChronicleMap";
+    private static final String[][] OPENED = {
+        {"java.base", "java.lang"},
+        {"java.base", "java.lang.reflect"},
+        {"java.base", "jdk.internal.ref"},
+        {"java.base", "sun.nio.ch"},
+        {"jdk.compiler", "com.sun.tools.javac.file"}
+    };
+
+    private ChroniclePrerequisites()
+    {
+    }
+
+    /**
+     * Checks the class path and the flags. Switches off Chronicle Map's usage reports, in case another library has
+     * brought {@code chronicle-analytics}, and its announcements in the log.
+     *
+     * @throws IllegalStateException if something is missing; the message says what to add.
+     */
+    static void check()
+    {
+        setIfMissing("chronicle.analytics.disable");
+        setIfMissing("chronicle.announcer.disable");
+        final Module chronicle;
+        try
+        {
+            chronicle = Class.forName(MAP, false, ChroniclePrerequisites.class.getClassLoader()).getModule();
+        }
+        catch (final ClassNotFoundException ex)
+        {
+            throw new SynodException(Reason.INVALID_CONFIG,
+                "a MapMachine needs the dependency net.openhft:chronicle-map, which is " +
+                "not on the class path; see the Javadoc of MapMachine", ex);
+        }
+        final List<String> missing = new ArrayList<>();
+        for (final String[] opened : OPENED)
+        {
+            final Module module = ModuleLayer.boot().findModule(opened[0]).orElseThrow(() ->
+                new SynodException(Reason.INVALID_CONFIG,
+                    "a MapMachine needs a JDK: this JVM has no module " + opened[0]));
+            if (!module.isOpen(opened[1], chronicle))
+            {
+                missing.add("--add-opens " + opened[0] + "/" + opened[1] + "=" +
+                    (chronicle.isNamed() ? chronicle.getName() : "ALL-UNNAMED"));
+            }
+        }
+        if (!missing.isEmpty())
+        {
+            throw new SynodException(Reason.INVALID_CONFIG,
+                "the JVM was started without flags that a MapMachine needs: add " +
+                String.join(" ", missing) + " to the command, before -jar or the main class");
+        }
+    }
+
+    private static void setIfMissing(final String property)
+    {
+        if (System.getProperty(property) == null)
+        {
+            System.setProperty(property, "true");
+        }
+    }
+}

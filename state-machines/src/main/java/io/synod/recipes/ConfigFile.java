@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.recipes;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+
+/**
+ * Texts in a file that is readable by people and as {@link Properties}: UTF-8, one line each. Its modification time
+ * says when the texts were last known to be up to date.
+ */
+final class ConfigFile
+{
+    final Path path;
+
+    /** The directory of the file must exist. */
+    ConfigFile(final Path path)
+    {
+        this.path = path.toAbsolutePath();
+        if (!Files.isDirectory(this.path.getParent()))
+        {
+            throw new IllegalArgumentException(
+                "file=" + path + " cannot be written: its directory does not exist. Create it first");
+        }
+    }
+
+    boolean exists()
+    {
+        return Files.exists(path);
+    }
+
+    Map<String, String> read() throws IOException
+    {
+        final Properties properties = new Properties();
+        try (Reader reader = Files.newBufferedReader(path))
+        {
+            properties.load(reader);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new IOException(path + " is damaged: " + ex.getMessage(), ex);
+        }
+        final Map<String, String> texts = new TreeMap<>();
+        properties.stringPropertyNames().forEach(key -> texts.put(key, properties.getProperty(key)));
+        return texts;
+    }
+
+    Duration age() throws IOException
+    {
+        final long age = System.currentTimeMillis() - Files.getLastModifiedTime(path).toMillis();
+        return Duration.ofMillis(Math.max(0, age));
+    }
+
+    void setAge(final Duration age) throws IOException
+    {
+        setAge(path, age);
+    }
+
+    private static void setAge(final Path file, final Duration age) throws IOException
+    {
+        Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis() - age.toMillis()));
+    }
+
+    /** Replaces the file atomically, also across a crash. */
+    void write(final Map<String, String> texts, final Duration age) throws IOException
+    {
+        final StringBuilder lines = new StringBuilder(
+            "# A local copy, used at startup while the cluster is unreachable. Edits to this file are overwritten.\n");
+        texts.forEach((key, text) ->
+        {
+            append(lines, key, true);
+            lines.append(" = ");
+            append(lines, text, false);
+            lines.append('\n');
+        });
+        final Path next = path.resolveSibling(path.getFileName() + ".new");
+        final ByteBuffer bytes = ByteBuffer.wrap(lines.toString().getBytes(StandardCharsets.UTF_8));
+        try (FileChannel channel = FileChannel.open(next, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+            StandardOpenOption.TRUNCATE_EXISTING))
+        {
+            while (bytes.hasRemaining())
+            {
+                channel.write(bytes);
+            }
+            channel.force(true);
+        }
+        setAge(next, age);
+        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Escapes what {@link Properties#load} would take for something else. */
+    private static void append(final StringBuilder line, final String text, final boolean isKey)
+    {
+        for (int i = 0; i < text.length(); i++)
+        {
+            final char letter = text.charAt(i);
+            final int control = "\n\r\t\f".indexOf(letter);
+            if (control >= 0)
+            {
+                line.append('\\').append("nrtf".charAt(control));
+                continue;
+            }
+            if (letter == '\\' || letter == ' ' && (isKey || i == 0) || isKey && "=:#!".indexOf(letter) >= 0)
+            {
+                line.append('\\');
+            }
+            line.append(letter);
+        }
+    }
+}

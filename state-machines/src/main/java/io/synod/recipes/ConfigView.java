@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.recipes;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The configuration as this process sees it: the latest values from the cluster, overlaid with its own changes that the
+ * watch has not yet delivered.
+ */
+final class ConfigView
+{
+    /** A local change at a revision. The text is null for a removal. */
+    private record Own(long revision, String text)
+    {
+    }
+
+    /** Guarded by this object, like the next two fields. */
+    private final Map<String, Own> own = new HashMap<>();
+    private Map<String, String> received = Map.of();
+    private long reportedRevision;
+    /** Replaced, never modified. */
+    private volatile Map<String, String> seen = Map.of();
+
+    /** Sets the cluster's values as of a revision. */
+    synchronized void onReceived(final Map<String, String> texts, final long revision)
+    {
+        received = texts;
+        reportedRevision = revision;
+        own.values().removeIf(mine -> mine.revision() <= revision);
+        merge();
+    }
+
+    /** Records a change by this process. A null text is a removal. */
+    synchronized void onChanged(final String key, final String text, final long revision)
+    {
+        if (revision > reportedRevision && (!own.containsKey(key) || revision > own.get(key).revision()))
+        {
+            own.put(key, new Own(revision, text));
+            merge();
+        }
+    }
+
+    private void merge()
+    {
+        final Map<String, String> next = new TreeMap<>(received);
+        own.forEach((key, mine) -> next.put(key, mine.text()));
+        next.values().removeIf(text -> text == null);
+        seen = Collections.unmodifiableMap(next);
+    }
+
+    Map<String, String> all()
+    {
+        return seen;
+    }
+}

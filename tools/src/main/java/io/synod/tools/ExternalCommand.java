@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Unmatched;
+
+import io.synod.protocol.ConfigException;
+
+/**
+ * A placeholder for a command that is not in synod.jar, such as a gateway, whose libraries are several times larger
+ * than that jar. The {@code synod} script runs the real command, so this is reached only without the script.
+ */
+@Command
+final class ExternalCommand implements Callable<Integer>
+{
+    private final String where;
+
+    @Unmatched
+    private List<String> arguments = new ArrayList<>();
+
+    private ExternalCommand(final String where)
+    {
+        this.where = where;
+    }
+
+    /** {@code where} says where the command is, with {@code %s} for the arguments. */
+    static CommandLine of(final String description, final String where)
+    {
+        final CommandLine command = new CommandLine(new ExternalCommand(where));
+        command.getCommandSpec().usageMessage().description(description);
+        return command;
+    }
+
+    @Override
+    public Integer call()
+    {
+        throw new ConfigException(where.formatted(
+            arguments.stream().map(argument -> " " + argument).collect(Collectors.joining())));
+    }
+}

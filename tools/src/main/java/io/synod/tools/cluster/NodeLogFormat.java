@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cluster;
+
+import java.io.PrintWriter;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+
+import io.synod.tools.cli.Mistakes;
+
+/**
+ * Prints all lines of a node's process in one format: time in UTC, level, member, text.
+ * <pre>
+ * 2026-01-31T09:30:00.125Z INFO    member 0: this member leads, ballot 1.0: the first election of this cluster
+ * </pre>
+ */
+record NodeLogFormat(String subject, PrintWriter out, Clock clock)
+{
+    private static final DateTimeFormatter TIME =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** Kept in a field, because the JDK drops a logger with its filter if nothing refers to it. */
+    private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
+
+    /** Redirects the node's log. It uses a filter, because handlers are closed while the JVM is still shutting down. */
+    void takeLog()
+    {
+        NODE_LOGGER.setFilter(this::print);
+    }
+
+    /** Prints a line of the process itself, whatever {@code logLevel} is. */
+    void say(final String text)
+    {
+        print(clock.instant(), Level.INFO, subject + ": " + text);
+    }
+
+    void warn(final String text)
+    {
+        print(clock.instant(), Level.WARNING, subject + ": " + text);
+    }
+
+    /** Scripts wait for this line, and read the port from it. */
+    void sayListening(final GatewayKind kind, final String endpoint)
+    {
+        say(kind.product + "'s clients connect to " + endpoint);
+    }
+
+    private boolean print(final LogRecord line)
+    {
+        final Throwable thrown = line.getThrown();
+        print(line.getInstant(), line.getLevel(),
+            line.getMessage() + (thrown == null ? "" : ": " + Mistakes.messageOf(thrown)));
+        return false;
+    }
+
+    private void print(final Instant time, final Level level, final String text)
+    {
+        final String name = Level.SEVERE.equals(level) ? "ERROR" : level.getName();
+        synchronized (out)
+        {
+            out.println(String.format("%s %-7s %s", TIME.format(time), name, text.replaceAll("\\R+", " ")));
+            out.flush();
+        }
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport;
+
+import java.util.Arrays;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.codecs.peer.FrameHeaderDecoder;
+import io.synod.codecs.peer.HelloDecoder;
+
+/**
+ * Decodes hello messages, with the same checks as {@link PeerAdapter}, except that the sender's incarnation is not
+ * checked: members learn it from these messages.
+ */
+public final class HelloAdapter extends CountedFrames
+{
+    /** The template id of the frames that this adapter handles. */
+    public static final int TEMPLATE_ID = HelloDecoder.TEMPLATE_ID;
+
+    private static final int KNOWN_FLAGS = 0b1;
+
+    private final HelloDecoder hello = new HelloDecoder();
+    private final long[] known = new long[PeerIdentity.DIGESTS_LENGTH];
+    private final AddressCheck addresses;
+    private final long members;
+    private final HelloInbox inbox;
+
+    public HelloAdapter(final MemberIdentity own, final long members, final HelloInbox inbox)
+    {
+        PeerIdentity.requireMember(members, own.memberId());
+        addresses = new AddressCheck(own, PeerFormats.GREETINGS);
+        this.members = members;
+        this.inbox = inbox;
+    }
+
+    /** Validates and dispatches a frame, and returns whether it was accepted. */
+    public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final FrameError refusal = check(buffer, offset, length);
+        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
+    }
+
+    private FrameError check(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final FrameError addressed = addresses.checkFrom(members, buffer, offset, length);
+        return addressed == FrameError.NONE ? addresses.layout().check(buffer, offset, length) : addressed;
+    }
+
+    private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    {
+        hello.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
+        if (addresses.header.incarnationDigest() == 0)
+        {
+            return FrameError.DIGEST;
+        }
+        if (!layout.isNewer() && (hello.flags().getRaw() & ~KNOWN_FLAGS) != 0)
+        {
+            return FrameError.FLAGS;
+        }
+        final boolean wantsAnswer = hello.flags().wantsAnswer();
+        final FrameError members = readKnown();
+        if (members == FrameError.NONE)
+        {
+            final long origin = layout.version() < HelloDecoder.originSinceVersion() ? 0 : hello.origin();
+            inbox.onHello(addresses.senderId(), addresses.header.incarnationDigest(), wantsAnswer, origin, known);
+        }
+        return members;
+    }
+
+    private FrameError readKnown()
+    {
+        Arrays.fill(known, 0);
+        final HelloDecoder.KnownDecoder entries = hello.known();
+        int leastId = 0;
+        while (entries.hasNext())
+        {
+            entries.next();
+            final int memberId = entries.memberId();
+            if (!FieldRules.isMemberId(memberId) || memberId < leastId)
+            {
+                return FrameError.MEMBER;
+            }
+            if (entries.digest() == 0)
+            {
+                return FrameError.DIGEST;
+            }
+            known[memberId] = entries.digest();
+            leastId = memberId + 1;
+        }
+        return FrameError.NONE;
+    }
+}

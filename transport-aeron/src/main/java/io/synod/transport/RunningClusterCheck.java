@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.MemberSet;
+
+/** Detects traffic from a running cluster for a member that has not joined one yet. Not thread-safe. */
+public final class RunningClusterCheck
+{
+    private final AddressCheck addresses;
+
+    public RunningClusterCheck(final MemberIdentity own)
+    {
+        addresses = new AddressCheck(own, PeerFormats.CORE);
+    }
+
+    /**
+     * Returns the sender's id if this is a protocol frame addressed to this member, and otherwise
+     * {@link MemberSet#NOBODY}.
+     */
+    public int speakerOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final boolean isForThis = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length) == FrameError.NONE;
+        return isForThis ? addresses.senderId() : MemberSet.NOBODY;
+    }
+}
