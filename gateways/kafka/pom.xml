@@ -16,7 +16,7 @@
     <properties>
         <synod.moduleName>io.synod.kafka</synod.moduleName>
         <synod.publicSources>io/synod/kafka/*.java</synod.publicSources>
-        <synod.links>${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
+        <synod.links>${synod.linkApi},${synod.linkCore},${synod.linkNode},${synod.linkPartitions}</synod.links>
         <!-- classfile: the broker that the tests run has annotations that come with no jar. -->
         <synod.lint>-Xlint:all,-processing,-options,-serial,-classfile</synod.lint>
         <netty.version>4.2.22.Final</netty.version>
