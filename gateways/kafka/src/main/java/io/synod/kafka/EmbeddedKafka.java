@@ -8,7 +8,12 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.apache.kafka.common.protocol.ApiKeys;
+import io.synod.connections.ConnectionThreads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
@@ -63,6 +68,9 @@ public final class EmbeddedKafka implements AutoCloseable
     {
         final KafkaGatewayConfig config = options.apply(KafkaGatewayConfig.at(ANY_PORT));
         final EmbeddedKafka kafka = new EmbeddedKafka();
+        // Loading these takes about as long as starting the member. A failure shows again when the gateway starts.
+        final Future<?> unused =
+            CompletableFuture.supplyAsync(() -> List.of(ApiKeys.values().length, ConnectionThreads.channelType()));
         boolean isReady = false;
         try
         {
