@@ -45,7 +45,7 @@ public final class ErrorReports
         deadLetters.incrementAndGet();
     }
 
-    /** Counts records that were passed because of retention. */
+    /** Counts records that retention deleted before the listener read them. */
     public void onOvertaken(final long records)
     {
         overtaken.addAndGet(records);

@@ -52,7 +52,7 @@ public interface MachineContext
      */
     default void reportLag(final String reader, final long commands)
     {
-        // Only a node shows lags.
+        // Simulations do not show lags.
     }
 
     /**
@@ -73,7 +73,7 @@ public interface MachineContext
      */
     default void reportStoppedPartitions(final String reader, final int partitions)
     {
-        // Only a node shows them.
+        // Simulations do not show stopped readers.
     }
 
     /**

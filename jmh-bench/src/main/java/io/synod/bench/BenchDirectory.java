@@ -70,7 +70,6 @@ final class BenchDirectory
         return channel;
     }
 
-    /** Creates a sparse file. */
     FileChannel makeSparse(final String name, final int length) throws IOException
     {
         final FileChannel channel = open(name);

@@ -19,7 +19,6 @@ public class EncryptionBenchmark extends AverageTimeBenchmark
 
     private SessionPair pair;
 
-    /** Completes the handshake. */
     @Setup
     public void connect()
     {

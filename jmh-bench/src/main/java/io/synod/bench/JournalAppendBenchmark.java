@@ -65,7 +65,6 @@ public class JournalAppendBenchmark
     private static final int FILE_LENGTH = 1 << 28;
     private static final int SEGMENT_LENGTH = 1 << 26;
 
-    /** Commands per batch. */
     @Param({"1", "10", "100"})
     private int batch;
 
@@ -170,7 +169,6 @@ public class JournalAppendBenchmark
         }
     }
 
-    /** Chronicle Queue. */
     @State(Scope.Thread)
     public static class Chronicle
     {

@@ -22,7 +22,6 @@ public class JournalReadBenchmark extends AverageTimeBenchmark
     private static final int SEGMENT_LENGTH = 1 << 28;
     private static final long LCG_MULTIPLIER = 6_364_136_223_846_793_005L;
 
-    /** The number of slots in the journal. */
     @Param({"1000", "100000"})
     private int slots;
 

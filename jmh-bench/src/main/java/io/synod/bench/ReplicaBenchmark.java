@@ -44,7 +44,6 @@ public class ReplicaBenchmark extends AverageTimeBenchmark
             beginNs = threads.getCurrentThreadCpuTime();
         }
 
-        /** The CPU time per slot in this iteration. */
         public double cpuNsPerSlot()
         {
             return (double)(threads.getCurrentThreadCpuTime() - beginNs) / slots;

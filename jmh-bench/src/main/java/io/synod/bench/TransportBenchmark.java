@@ -43,7 +43,6 @@ public class TransportBenchmark extends AverageTimeBenchmark
     private static final int FRAGMENT_LIMIT = 256;
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** Which end uses offload. */
     public enum Offload
     {
         NONE, SENDER, RECEIVER, BOTH

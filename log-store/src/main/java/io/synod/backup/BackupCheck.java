@@ -25,7 +25,6 @@ import static io.synod.backup.BackupFormat.OTHERS;
  */
 final class BackupCheck
 {
-    /** Receives the verified contents. */
     interface Contents
     {
         /** Receives bytes of the snapshot file. The file may still turn out to be damaged or truncated. */

@@ -21,7 +21,6 @@ public record BackupInput(String name, Opener opener)
         ReadableByteChannel open() throws IOException;
     }
 
-    /** A whole file. */
     public static BackupInput of(final Path file)
     {
         return new BackupInput(file.toString(), () -> FileChannel.open(file, StandardOpenOption.READ));

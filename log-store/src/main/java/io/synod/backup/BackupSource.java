@@ -20,7 +20,6 @@ import static io.synod.backup.BackupFormat.HEAD_LENGTH;
  */
 public final class BackupSource implements AutoCloseable
 {
-    /** The decided log of a member. */
     @FunctionalInterface
     public interface Log
     {

@@ -57,7 +57,6 @@ final class RestoredLog
         }
     }
 
-    /** Appends the entry of the next slot. */
     void append(final Entry entry) throws IOException
     {
         while (acceptor.takeDecided(entry) == Journal.FULL)

@@ -72,7 +72,6 @@ final class SequenceCheck
         return next;
     }
 
-    /** The epoch of the last membership. */
     int epoch()
     {
         return epoch;

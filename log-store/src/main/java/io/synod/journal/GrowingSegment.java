@@ -50,7 +50,6 @@ final class GrowingSegment
             storage.fill(name, (int)(position - basePosition), length, SegmentAllocator.PIECE_LENGTH);
     }
 
-    /** Returns the initial length of a growing file. */
     static int firstLength(final int segmentLength)
     {
         return Math.min(FIRST_LENGTH, segmentLength / FIRST_PART);

@@ -36,7 +36,6 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
         isLastFaulty = isFaulty;
     }
 
-    /** Called for each padding record that is replayed. */
     void onPadding(final long position, final int length)
     {
         // Only a writable journal needs to know its size without padding.

@@ -42,7 +42,6 @@ final class RecordBuffer implements AutoCloseable
         this.isPooled = isPooled;
     }
 
-    /** A draft that borrows a buffer from the {@link RecordBufferPool} for each record. */
     static RecordBuffer pooled(final boolean isHeaderLast)
     {
         return new RecordBuffer(isHeaderLast, true);
@@ -60,7 +59,6 @@ final class RecordBuffer implements AutoCloseable
         return RecordDescriptor.HEADER_LENGTH;
     }
 
-    /** Returns whether a body is open and may have this length. */
     boolean isOpenFor(final int length)
     {
         return length <= bodyLength;

@@ -102,7 +102,6 @@ public final class RecordDescriptor
         return BitUtil.align(length, ALIGNMENT);
     }
 
-    /** Whether records of a kind contain a body. */
     public static boolean hasBody(final byte kind)
     {
         return kind == ACCEPT || kind == DECIDED_ENTRY;

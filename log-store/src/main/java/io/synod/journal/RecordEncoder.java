@@ -21,7 +21,6 @@ final class RecordEncoder
         header.putInt(RecordDescriptor.LIFE_OFFSET, life, LITTLE_ENDIAN);
     }
 
-    /** Sets the fields of an entry. */
     RecordEncoder entry(final Entry entry)
     {
         header.putByte(RecordDescriptor.ENTRY_KIND_OFFSET, entry.kind());

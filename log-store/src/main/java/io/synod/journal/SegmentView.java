@@ -8,7 +8,6 @@ package io.synod.journal;
  */
 final class SegmentView implements AutoCloseable
 {
-    /** Maps a file. */
     @FunctionalInterface
     interface Opener
     {
@@ -73,7 +72,6 @@ final class SegmentView implements AutoCloseable
         return segment.basePosition + (1L << shift);
     }
 
-    /** The files that this view maps. */
     Segments files()
     {
         return segments;

@@ -314,7 +314,6 @@ final class Segments implements AutoCloseable
         mappings.computeIfPresent(position >> shift, (number, count) -> count == 1 ? null : count - 1);
     }
 
-    /** Whether a file contains a position. */
     boolean contains(final long position)
     {
         return position >= firstPosition() && position < nextBasePosition();
@@ -333,7 +332,6 @@ final class Segments implements AutoCloseable
         return firstNumber << shift;
     }
 
-    /** Position of the next segment that will be added. */
     long nextBasePosition()
     {
         final Shared now = shared;

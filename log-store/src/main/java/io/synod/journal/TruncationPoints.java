@@ -89,7 +89,6 @@ final class TruncationPoints
         return position;
     }
 
-    /** Removes the points before index {@code i}. */
     void removeBefore(final int i)
     {
         final int removed = i * FIELDS;

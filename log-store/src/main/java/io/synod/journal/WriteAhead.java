@@ -63,7 +63,7 @@ public final class WriteAhead implements AutoCloseable
         this.storage = storage;
         this.file = file;
         position = file.start();
-        // An earlier life may have left frames anywhere in the ring.
+        // An earlier run may have left frames anywhere in the ring.
         wipedPosition = position - file.ringLength();
         wipingPosition = wipedPosition;
         wantedPosition = wipedPosition;
@@ -100,7 +100,7 @@ public final class WriteAhead implements AutoCloseable
             try (WriteAheadFile scanned = WriteAheadFile.open(storage))
             {
                 WriteBack.run(scanned.read(), groups, journals);
-                // Skip past every frame that may have been written, so that a torn one cannot reappear in a later life.
+                // Skip past every frame that may have been written, so that a torn one cannot reappear after a restart.
                 scanned.start(scanned.start() + scanned.ringLength());
             }
             return new WriteAhead(storage, WriteAheadFile.open(storage));

@@ -81,7 +81,6 @@ final class WriteAheadFile implements AutoCloseable
         SmallFile.refuseNoRoom(storage, NAME, storage.rename(NEW_NAME, NAME));
     }
 
-    /** Opens the file and reads its header. */
     static WriteAheadFile open(final Storage storage)
     {
         final WriteAheadFile opened = new WriteAheadFile(storage.open(NAME));

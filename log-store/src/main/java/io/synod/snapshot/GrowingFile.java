@@ -122,7 +122,6 @@ final class GrowingFile
         }
     }
 
-    /** Closes the file and leaves it as it is. */
     void close()
     {
         if (isOpen)

@@ -29,7 +29,6 @@ public final class SnapshotDamage extends IOException
         this(file, offset, reason, null);
     }
 
-    /** The name of the file in the snapshot directory. */
     public String file()
     {
         return file;

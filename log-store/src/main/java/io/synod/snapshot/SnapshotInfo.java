@@ -11,7 +11,6 @@ package io.synod.snapshot;
  */
 public record SnapshotInfo(SnapshotHead head, long length, long writtenMs, long digest)
 {
-    /** The name of the file in the snapshot directory. */
     public String fileName()
     {
         return SnapshotNames.complete(head.slot());

@@ -22,10 +22,8 @@ public interface SnapshotStorage
     /** Creates an empty file, replacing any with that name. It must be written sequentially. */
     SnapshotFile create(String name) throws IOException;
 
-    /** Opens an existing file for reading. */
     SnapshotFile open(String name) throws IOException;
 
-    /** Opens an existing file for reading and writing. */
     SnapshotFile openForWriting(String name) throws IOException;
 
     /**
@@ -57,7 +55,6 @@ public interface SnapshotStorage
         return System.currentTimeMillis();
     }
 
-    /** Returns monotonic time. */
     default long nanoTime()
     {
         return System.nanoTime();
@@ -69,7 +66,6 @@ public interface SnapshotStorage
         LockSupport.parkNanos(nanos);
     }
 
-    /** An open file. */
     interface SnapshotFile extends AutoCloseable
     {
         long length() throws IOException;

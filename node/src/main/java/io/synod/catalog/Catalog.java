@@ -66,7 +66,6 @@ public final class Catalog
     /** Not replicated. */
     private volatile int clusterVersion;
 
-    /** Creates a catalog without logs. */
     public Catalog()
     {
         this(NamedLogs.MAX_LOGS);
@@ -102,7 +101,6 @@ public final class Catalog
         return dropped.contains(id);
     }
 
-    /** Returns the zones and priorities of the nodes. */
     public synchronized Zones zones()
     {
         return zones;

@@ -49,7 +49,6 @@ public record CatalogEntry(
         return wanted.members() | actual.members();
     }
 
-    /** Returns the entry as applications see it. */
     public LogInfo info()
     {
         final long members = isCreating() ? wanted.members() : actual.members();

@@ -52,25 +52,21 @@ public record ImportSource(int uploadId, long length, long through)
             Integer.parseInt(parts.group(1)), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
     }
 
-    /** The options that the log has once it has formed. */
     public static LogOptions removeFrom(final LogOptions options)
     {
         return isIn(options) ? options.withoutProperty(SOURCE) : options;
     }
 
-    /** The options with which to create the log. */
     public LogOptions addTo(final LogOptions options)
     {
         return options.withProperty(SOURCE, uploadId + "-" + length + "-" + through);
     }
 
-    /** The name of the upload for a log. */
     public static String uploadName(final String log)
     {
         return log + SUFFIX;
     }
 
-    /** The options of the upload for a log with these options. */
     public static LogOptions uploadOptions(final LogOptions options)
     {
         return LogOptions.defaults().withReplicas(Math.min(options.replicas(), LogOptions.DEFAULT_REPLICAS))

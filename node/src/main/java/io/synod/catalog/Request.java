@@ -86,7 +86,6 @@ sealed interface Request
     {
     }
 
-    /** A request that concerns the {@link Recovery} of a log. */
     sealed interface OfRecovery extends Request
     {
         String name();

@@ -61,7 +61,6 @@ sealed interface Update
     {
     }
 
-    /** An update of the {@link Recovery} of a log. */
     sealed interface OfRecovery extends Update
     {
         int id();

@@ -35,7 +35,6 @@ public final class Zones
         }
     }
 
-    /** Returns a copy in which a node has another site. */
     public Zones with(final int node, final Site site)
     {
         final Site[] copy = sites.clone();

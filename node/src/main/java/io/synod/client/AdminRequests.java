@@ -40,7 +40,6 @@ public final class AdminRequests implements AdminReplyInbox
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
 
-    /** Sends a request. */
     @FunctionalInterface
     public interface Sender
     {
@@ -48,7 +47,6 @@ public final class AdminRequests implements AdminReplyInbox
         boolean send(RequestOutbox outbox, long nonce);
     }
 
-    /** Takes the replies to a request. */
     @FunctionalInterface
     public interface Handler<T>
     {
@@ -120,7 +118,6 @@ public final class AdminRequests implements AdminReplyInbox
         Arrays.fill(parts, null);
     }
 
-    /** Whether a request is waiting for its final reply. */
     public boolean isWaiting()
     {
         return sender != null;

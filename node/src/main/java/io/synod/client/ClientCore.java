@@ -102,7 +102,6 @@ public final class ClientCore extends MemberCore
         return producer;
     }
 
-    /** Opens a session for {@link #submit}. */
     public void wantReplies()
     {
         wantSession();

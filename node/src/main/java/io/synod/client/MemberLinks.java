@@ -64,7 +64,6 @@ public interface MemberLinks
      */
     int maxBatchLength(int memberId);
 
-    /** Whether the member is connected. */
     boolean isUp(int memberId);
 
     /**

@@ -81,7 +81,6 @@ public final class Members
         }
     }
 
-    /** The number of members. */
     int size()
     {
         return members.length;
@@ -275,7 +274,6 @@ public final class Members
         }
     }
 
-    /** Notifies all members that this client disconnects. */
     public void disconnect()
     {
         for (final KnownMember member : members)

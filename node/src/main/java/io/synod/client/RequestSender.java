@@ -28,7 +28,6 @@ final class RequestSender
     private int wholeLength;
     /** All requests up to this one have their answer. Effectively infinite if no answers are awaited. */
     private long answeredThrough = Long.MAX_VALUE - 1;
-    /** The maximum number of unanswered requests. */
     private int maxUnanswered = Integer.MAX_VALUE;
 
     /**
@@ -69,7 +68,6 @@ final class RequestSender
         return sessionId;
     }
 
-    /** The request id that belongs to a number in the session. */
     long requestId(final long numberInSession)
     {
         return numberInSession + sessionBase;

@@ -45,7 +45,6 @@ final class SessionRequest
         return sent(nowNs - sentNs >= retryIntervalNs && leader.sendOpenProducer(nonce, producer.claim()), nowNs);
     }
 
-    /** Whether a response belongs to the current request. */
     boolean isCurrent(final long repliedNonce)
     {
         return repliedNonce == nonce;

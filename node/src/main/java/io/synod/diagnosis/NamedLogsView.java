@@ -56,7 +56,6 @@ public final class NamedLogsView
         }
     }
 
-    /** Whether any member hosts named logs. */
     public boolean isEnabled()
     {
         return !byMember.isEmpty();

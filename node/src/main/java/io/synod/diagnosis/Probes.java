@@ -101,7 +101,6 @@ public final class Probes
         return silentOnMachinesThatAnswer.contains(answer.address().memberId());
     }
 
-    /** Whether any member has answered its probe. */
     public boolean areAnyAnswered()
     {
         return results.values().stream().anyMatch(result -> result.reach() == Probe.Reach.ANSWERED);

@@ -16,9 +16,8 @@ final class ReportedMembers
     private long reached;
     /** As reported by the members that answer; the members that were asked, if none answers. */
     private long members;
-    /** The members that vote. */
     private long voters;
-    /** The members that are heard by one that answers. */
+    /** The members that some responding member has heard from. */
     private long heard;
 
     ReportedMembers(final List<MemberAnswer> answers)
@@ -63,7 +62,6 @@ final class ReportedMembers
         return MemberSet.of(answer.address().memberId());
     }
 
-    /** Number of members that vote. */
     int size()
     {
         return MemberSet.size(voters);

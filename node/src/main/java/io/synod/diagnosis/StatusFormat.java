@@ -92,7 +92,6 @@ public final class StatusFormat
         return isLearner ? "learner" : status.role().name().toLowerCase(Locale.ROOT);
     }
 
-    /** The role that the metric stands for. */
     public static String role(final long role)
     {
         final Role[] roles = Role.values();

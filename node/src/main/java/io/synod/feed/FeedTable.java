@@ -29,7 +29,6 @@ public final class FeedTable
     private int feedCount;
     private long refused;
 
-    /** The subscriptions of one client. */
     private static final class OfClient
     {
         private final long connectionId;

@@ -35,7 +35,6 @@ public final class OpenHandles
         all.add(handle);
     }
 
-    /** Removes a handle that has released its resources. */
     public void remove(final Handle handle)
     {
         all.remove(handle);

@@ -39,7 +39,6 @@ final class BufferedExchange extends HttpExchange
         this.remote = remote;
     }
 
-    /** The response as it is sent. */
     ByteBuffer response()
     {
         final boolean hasBody = !"HEAD".equals(request.method());

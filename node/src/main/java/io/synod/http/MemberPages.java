@@ -101,7 +101,6 @@ public final class MemberPages implements AutoCloseable
         process = started;
     }
 
-    /** The text of a member's {@code /metrics}. */
     public static String metrics(final Consumer<MetricVisitor> source)
     {
         final MetricsPage page = new MetricsPage();
@@ -109,7 +108,6 @@ public final class MemberPages implements AutoCloseable
         return page.process().toString();
     }
 
-    /** The TCP port that it listens on. */
     public int port()
     {
         return server.port();

@@ -88,7 +88,6 @@ public final class PageServer implements AutoCloseable
         }
     }
 
-    /** The TCP port that it listens on. */
     public int port()
     {
         return port;
@@ -125,7 +124,6 @@ public final class PageServer implements AutoCloseable
         }
     }
 
-    /** Sends a page. */
     public static void send(final HttpExchange exchange, final int status, final String type, final String text)
         throws IOException
     {

@@ -55,7 +55,6 @@ class AgentTask extends Task
         return isStopping;
     }
 
-    /** Completes the future of {@link #stop}. */
     final void onStopped()
     {
         stopped.complete(null);

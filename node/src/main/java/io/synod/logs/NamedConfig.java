@@ -73,7 +73,6 @@ public final class NamedConfig
             node.durability(), 0, Math.min(node.indexPageSlots(), INDEX_PAGE_SLOTS));
     }
 
-    /** The space that a node reserves in the directory of its named logs. */
     static DiskReserves reserves(final MemberConfig node, final Path directory)
     {
         return new DiskReserves(

@@ -70,7 +70,6 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         return copy;
     }
 
-    /** Replaces all timers with those in a copy. */
     void replaceBy(final LongArrayList copy)
     {
         size = 0;

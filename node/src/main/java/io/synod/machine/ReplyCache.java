@@ -41,7 +41,6 @@ public final class ReplyCache
     /** The memory that a session keeps while it has no answers. */
     private static final int IDLE_BYTES = 1 << 12;
 
-    /** The answers to one session, oldest first. */
     private static final class Session
     {
         private final ExpandableRingBuffer answers =
@@ -292,7 +291,7 @@ public final class ReplyCache
         return false;
     }
 
-    /** Reads what {@link #copy} has made. */
+    /** Parses the result of {@link #copy}. */
     static DirectBuffer read(final DataInputStream in) throws IOException
     {
         final int length = in.readInt();

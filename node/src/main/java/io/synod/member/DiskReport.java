@@ -106,7 +106,6 @@ final class DiskReport
         }
     }
 
-    /** Measures if a measurement is due. */
     void work(final long nowNs)
     {
         if (nowNs - measuredNs < restNs || config.isNamed() && isIdle(nowNs))

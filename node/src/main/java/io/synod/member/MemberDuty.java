@@ -136,7 +136,6 @@ public final class MemberDuty
         return state == null || isLeaving || state.isActive();
     }
 
-    /** The end of the journal. */
     public long tailPosition()
     {
         return member.journal.tailPosition();
@@ -185,7 +184,6 @@ public final class MemberDuty
         return state == null ? beginning : state.membership;
     }
 
-    /** Takes a frame of a peer. */
     public void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final int templateId = PeerAdapter.templateId(buffer, offset, length);

@@ -188,7 +188,6 @@ final class ReplicaState
         return requestAdapter.onFrame(buffer, offset, length);
     }
 
-    /** Reports the journal's durable position to the replica. */
     int onDurable()
     {
         final long position = journal.durablePosition();
@@ -275,7 +274,6 @@ final class ReplicaState
         return partsNs == 0 ? 0 : Math.min(partsNs, replica.restNs());
     }
 
-    /** Whether this member leads and needs other members' votes. */
     boolean needsVotes()
     {
         return replica.role() == Role.LEADER && MemberSet.size(group.voters()) > 1;

@@ -39,7 +39,6 @@ public final class Option<T>
         return new Option<>(name, type, description);
     }
 
-    /** Declares the default. */
     public Option<T> byDefault(final T value)
     {
         defaultValue = values -> value;
@@ -145,7 +144,6 @@ public final class Option<T>
         return value == null ? "" : type.formatter().apply(value);
     }
 
-    /** A value for a log line. */
     String show(final T value)
     {
         final String text = format(value);

@@ -170,7 +170,6 @@ public final class OptionText
         return (int)value;
     }
 
-    /** The letters at the end of a text. */
     private static String unitOf(final String text)
     {
         int start = text.length();
@@ -181,7 +180,6 @@ public final class OptionText
         return text.substring(start);
     }
 
-    /** The number before the unit. */
     private static long numberOf(final String name, final String text, final String form)
     {
         final String digits = text.substring(0, text.length() - unitOf(text).length()).strip().replace("_", "");

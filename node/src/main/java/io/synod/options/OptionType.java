@@ -53,7 +53,6 @@ public record OptionType<T>(String form, BiFunction<String, String, T> parser, F
             parts -> String.join(",", parts));
     }
 
-    /** The constants of an enum, in any case. */
     public static <E extends Enum<E>> OptionType<E> choice(final Class<E> type)
     {
         return choice(List.of(type.getEnumConstants()));

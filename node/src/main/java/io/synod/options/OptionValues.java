@@ -111,7 +111,6 @@ public final class OptionValues
         return isSet(option) ? settings.get(option).label() : option.name();
     }
 
-    /** The value of an option as it is written in an options file. */
     public <T> String textOf(final Option<T> option)
     {
         return option.format(get(option));

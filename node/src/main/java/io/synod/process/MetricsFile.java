@@ -142,19 +142,16 @@ public final class MetricsFile implements AutoCloseable
         return buffer.getLong(START_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Names of the counters. */
     public AtomicBuffer countersMetadata()
     {
         return new UnsafeBuffer(buffer, METADATA_OFFSET, METADATA_LENGTH);
     }
 
-    /** Values of the counters. */
     public AtomicBuffer countersValues()
     {
         return new UnsafeBuffer(buffer, METADATA_OFFSET + METADATA_LENGTH, VALUES_LENGTH);
     }
 
-    /** Distinct errors. */
     public AtomicBuffer errors()
     {
         return new UnsafeBuffer(buffer, METADATA_OFFSET + METADATA_LENGTH + VALUES_LENGTH, ERRORS_LENGTH);

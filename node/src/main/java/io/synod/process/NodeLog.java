@@ -140,7 +140,6 @@ final class NodeLog
             (isOwn(metrics.get(Metric.LEADER_BALLOT)) ? ": transferring leadership first" : ""));
     }
 
-    /** Logs what has changed. */
     void look(final long nowNs)
     {
         if (duty.takesPart())

@@ -153,7 +153,6 @@ final class NodeObserver implements AutoCloseable
         log.look(nowNs);
     }
 
-    /** One listener, with the last ballot that it was given. */
     private static final class LeaderWatch
     {
         private final LongConsumer listener;

@@ -16,7 +16,6 @@ import io.synod.transport.SnapshotPart;
 /** Passes pieces of snapshots from one thread to another. Its memory is allocated with the first piece. */
 final class PieceRing
 {
-    /** Takes a piece from the ring. */
     @FunctionalInterface
     interface Handler
     {

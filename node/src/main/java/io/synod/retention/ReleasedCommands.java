@@ -61,7 +61,7 @@ final class ReleasedCommands
         countAll();
     }
 
-    /** Whether {@link #work} has something to repeat. */
+    /** Whether {@link #work} has a message to resend. */
     boolean isRepeated()
     {
         return releasedBy[memberId] != 0;

@@ -93,13 +93,11 @@ public final class RetentionManager extends RetentionPart
         blockerCheckedNs -= BLOCKER_INTERVAL_NS;
     }
 
-    /** The inbox for snapshot transfer messages. */
     public SnapshotInbox inbox()
     {
         return fetch;
     }
 
-    /** Does the work that is due. */
     public int work(final long nowNs)
     {
         released.work(nowNs);

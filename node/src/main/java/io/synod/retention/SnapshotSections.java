@@ -40,7 +40,6 @@ public final class SnapshotSections
     {
     }
 
-    /** The header of a snapshot of this state. */
     static SnapshotHead head(final LogState state, final int epoch)
     {
         return new SnapshotHead(state.slot(), state.ballot(), state.nextSequence(), state.timeNs(), epoch);

@@ -118,7 +118,6 @@ final class SnapshotTaker extends RetentionPart
         return Math.max(0, (log.appendedBytes() - coveredPosition) / interval - 1);
     }
 
-    /** The outcome of the last attempt. */
     SnapshotOutcome outcome()
     {
         return outcome;
@@ -174,7 +173,6 @@ final class SnapshotTaker extends RetentionPart
         return isStarted;
     }
 
-    /** Whether a snapshot is being taken. */
     boolean isAtWork()
     {
         return slot != Slot.NONE || job != null;

@@ -31,7 +31,6 @@ public final class SnapshotTransfer implements AutoCloseable
     /** A peer that has not asked for this long has what it needs, or is gone. */
     private static final long SENDING_TIMEOUT_NS = 60_000_000_000L;
 
-    /** A transfer to a peer. */
     private static final class Sending
     {
         private final int peer;

@@ -20,7 +20,6 @@ public interface TruncatableLog
     /** The position of the first file that is not truncated. */
     long firstPosition();
 
-    /** The nominal length of each file. */
     int segmentLength();
 
     /** Grows like {@link #tailPosition}, except when a file is closed early. */

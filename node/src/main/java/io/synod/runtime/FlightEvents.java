@@ -60,7 +60,6 @@ public final class FlightEvents
         }
     }
 
-    /** Runs a job that writes a snapshot, or checks one. */
     public static void snapshot(final Runnable job)
     {
         if (!IS_THERE)

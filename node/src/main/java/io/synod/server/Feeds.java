@@ -22,7 +22,6 @@ public interface Feeds
     /** Queues a search for a thread that may block on the disk. */
     void search(TimeSearch search);
 
-    /** Closes a subscription. */
     void unsubscribe(long connectionId, long subscriptionId);
 
     /**

@@ -18,7 +18,6 @@ public interface MemberServices
     /** The first version of the protocol between members that has producers. */
     int PRODUCERS_SINCE_VERSION = 4;
 
-    /** Fills in the fields that it knows. */
     void fill(MemberStatus status);
 
     /**

@@ -24,7 +24,6 @@ public interface ResponseLinks
      */
     boolean isFailed(long connectionId);
 
-    /** Closes the response channel of a client. */
     void close(long connectionId);
 
     /** Whether this is a named log. Its clients send their commands for all named logs in one stream. */

@@ -104,7 +104,6 @@ final class MessageRing
         }
     }
 
-    /** One member's outbox. */
     private final class Sender implements Outbox
     {
         private final int from;

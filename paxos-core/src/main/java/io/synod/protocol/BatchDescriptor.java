@@ -24,7 +24,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 @Internal
 public final class BatchDescriptor
 {
-    /** Length of the header before each command. */
     public static final int HEADER_LENGTH = 24;
 
     /** Length of the body of a {@link EntryKind#SESSION_CLOSE} entry. */

@@ -38,7 +38,6 @@ public final class CommandList
         return list;
     }
 
-    /** The length of the command whose head is at this index. */
     public static int lengthAt(final DirectBuffer buffer, final int index)
     {
         return buffer.getInt(index, LITTLE_ENDIAN);

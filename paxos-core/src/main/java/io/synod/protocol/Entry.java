@@ -179,7 +179,6 @@ public final class Entry
         return body(EMPTY, 0, 0);
     }
 
-    /** The sequence of the first command after this entry. */
     public long nextSequence()
     {
         return firstSequence + commandCount;

@@ -58,7 +58,6 @@ public final class Pulse
         return Math.max(0, revocations - MAX_REVOKED);
     }
 
-    /** The log of a revocation in {@code [firstRevocation, revocations)}. */
     public int revokedLog(final long number)
     {
         return revoked[(int)(number % MAX_REVOKED)];

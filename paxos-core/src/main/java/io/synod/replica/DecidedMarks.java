@@ -64,7 +64,6 @@ final class DecidedMarks
         return markedThrough;
     }
 
-    /** The end position of the last mark. */
     long markPosition()
     {
         return markPosition;

@@ -293,7 +293,6 @@ final class Leader extends ReplicaPart
         closeBatch();
     }
 
-    /** Proposes the open batch, if there is one. */
     private void closeBatch()
     {
         if (proposer.isOpen())

@@ -87,7 +87,6 @@ final class PeerStreams extends ReplicaPart
         return cursorOf[peer] != null;
     }
 
-    /** The stream to a peer for which {@link #isOpen} holds. */
     PeerCursor to(final int peer)
     {
         return cursorOf[peer];

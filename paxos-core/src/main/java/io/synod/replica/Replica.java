@@ -100,7 +100,6 @@ public final class Replica extends ReplicaPart
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
     }
 
-    /** Returns the receiver for messages from peers. */
     public Inbox inbox()
     {
         return peerInputs;
@@ -189,7 +188,6 @@ public final class Replica extends ReplicaPart
             leader.offerAll(sessionId, firstRequestId, list, offset, length) : Proposal.NOT_LEADER);
     }
 
-    /** Opens a session without an owner. */
     public long openSession()
     {
         return openSession(0);

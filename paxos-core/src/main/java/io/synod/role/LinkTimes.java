@@ -115,7 +115,6 @@ public final class LinkTimes
         return peer == MemberSet.NOBODY ? 0 : roundTripsNs[peer];
     }
 
-    /** The longest round trip to the peers in a {@link MemberSet}. */
     public long longestRoundTripNs(final long peers)
     {
         long longestNs = 0;

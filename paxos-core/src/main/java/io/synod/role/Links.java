@@ -147,7 +147,6 @@ public final class Links
         return priorities[peer];
     }
 
-    /** The voters among {@link #good}. */
     public long goodVoters(final long nowNs)
     {
         return good(nowNs) & group.voters();

@@ -199,7 +199,6 @@ public final class PeerCursor
         return nextSlot >= pipeline.nextSlot() && Math.min(firstUnvouched(), expectedSlot) >= nextSlot;
     }
 
-    /** Records the {@code decidedThrough} that was last sent to the peer. */
     public void sentDecided(final long decidedThrough)
     {
         sentDecided = decidedThrough;

@@ -84,7 +84,6 @@ public final class Pipeline
         return Math.max(decidedThrough, acks.quorumThrough());
     }
 
-    /** The leader has learned that the slots through this one are decided. */
     public void onDecided(final long slot, final long bytes)
     {
         decidedThrough = slot;

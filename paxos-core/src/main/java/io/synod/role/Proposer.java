@@ -165,7 +165,6 @@ public final class Proposer
         return chainSessions.isOpen(sessionId);
     }
 
-    /** The producers at the end of the chain. */
     public ProducerTable producers()
     {
         return chainSessions.producers();

@@ -22,7 +22,6 @@ public final class LogStateCheck
     {
     }
 
-    /** Whether bytes have the layout of a {@link SessionsCopy}. */
     public static boolean areSessions(final DirectBuffer copy)
     {
         final LongHashSet sessionIds = new LongHashSet();

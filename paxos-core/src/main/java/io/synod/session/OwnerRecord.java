@@ -42,7 +42,6 @@ public final class OwnerRecord
         return length > OWNER_OFFSET && buffer.getByte(offset) == MARK;
     }
 
-    /** The owner in a record. */
     public static String owner(final DirectBuffer buffer, final int offset, final int length)
     {
         return buffer.getStringWithoutLengthAscii(offset + OWNER_OFFSET, length - OWNER_OFFSET);

@@ -26,7 +26,6 @@ public final class SavedPositions
     private static final int MAX_COPIED_LENGTH =
         Long.BYTES + SubscriptionDescriptor.alignedLength(SubscriptionDescriptor.MAX_NAME_LENGTH);
 
-    /** The position of one name. */
     private static final class Saved
     {
         private final UnsafeBuffer name;

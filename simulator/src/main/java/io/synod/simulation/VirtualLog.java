@@ -193,7 +193,7 @@ final class VirtualLog extends SimulatedLog
         return replicas.get(world.random.nextInt(replicas.size()));
     }
 
-    /** The old leader learns of it only later. */
+    /** The old leader learns only later that it has been replaced. */
     private void depose(final long durationNs)
     {
         final VirtualReplica old = leader;

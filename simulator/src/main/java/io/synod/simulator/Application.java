@@ -26,10 +26,8 @@ public interface Application extends ClientListener, MachineSource
     /** Called after each event, to throw any failure that was recorded during the event. */
     void check();
 
-    /** A client sends its next command. */
     void onCommand(int client, int number, byte[] command);
 
-    /** A client sends its next query. */
     void onQuery(int client, int number, byte[] query, Consistency consistency);
 
     /** The sequence of the last command that any client knows to be in the log; 0 if there is none. */

@@ -116,7 +116,6 @@ final class ByteLedger
         queuedHeartbeats.get(from).poll();
     }
 
-    /** The member sends a fetch. */
     void onFetch(final DirectBuffer frame, final long nowNs)
     {
         final FetchDecoder fetch = new FetchDecoder().wrap(frame, BLOCK, FetchDecoder.BLOCK_LENGTH, VERSION);

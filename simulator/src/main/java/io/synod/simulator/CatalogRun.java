@@ -20,7 +20,6 @@ public final class CatalogRun
     {
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(seed, null);

@@ -69,7 +69,6 @@ public record ClientOptions(
             0, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, 0, 0);
     }
 
-    /** The same clients, without faults. */
     public ClientOptions withoutFaults()
     {
         return new ClientOptions(

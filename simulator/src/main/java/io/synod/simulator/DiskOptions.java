@@ -52,7 +52,6 @@ public record DiskOptions(
             random.chance(0.5) ? segmentLength * 2L : Long.MAX_VALUE);
     }
 
-    /** The same disks, without corruption. */
     public DiskOptions withoutRot()
     {
         return new DiskOptions(

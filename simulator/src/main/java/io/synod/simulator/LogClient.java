@@ -159,7 +159,6 @@ public final class LogClient
         lost.forEach(request -> request.onFailure(failure));
     }
 
-    /** A request whose outcome is a future. */
     static final class Call implements Request
     {
         final CompletableFuture<byte[]> result = new CompletableFuture<>();

@@ -11,12 +11,10 @@ public interface MachineSource
     /** A new machine for a member that starts. It gets the log from the beginning, or a snapshot first. */
     ReplicatedStateMachine newMachine(int memberId);
 
-    /** A member has died. */
     default void onCrash(final int memberId)
     {
     }
 
-    /** A member leads. */
     default void onLeader(final int memberId)
     {
     }

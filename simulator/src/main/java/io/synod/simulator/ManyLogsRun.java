@@ -74,7 +74,6 @@ public final class ManyLogsRun
         return SimOptions.draw(next);
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(seed, null);

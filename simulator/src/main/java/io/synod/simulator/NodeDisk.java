@@ -153,7 +153,6 @@ final class NodeDisk extends SimPart
         crashPoint.arm(calls);
     }
 
-    /** Replaces the disk of a node that is down. */
     void erase()
     {
         storage = new BlockStorage(crashPoint::onCall);

@@ -18,7 +18,6 @@ public final class ProducersRun
     {
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(seed, null);

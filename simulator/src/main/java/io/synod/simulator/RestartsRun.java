@@ -34,7 +34,6 @@ public final class RestartsRun
         nodes = whole.machines.subList(0, whole.settings.nodes());
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(seed, null);

@@ -11,7 +11,6 @@ public final class RetentionRun
     {
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return ManyLogsRun.run(seed, true, null);

@@ -68,7 +68,6 @@ public enum Scenario
         };
     }
 
-    /** The command that runs a seed again. */
     public String command(final long seed)
     {
         return "./synod simulate --seed " + seed + (this == FAULTS ? "" : " --scenario " + this);

@@ -152,7 +152,6 @@ final class SimClientService implements ResponseLinks, Feeds
         }
     }
 
-    /** Discards all client state of the member. */
     void onCrash()
     {
         if (application != null)
@@ -204,7 +203,6 @@ final class SimClientService implements ResponseLinks, Feeds
         expiry.onFrame(frame);
     }
 
-    /** The replica has appended a record. */
     void onAppend(final MemoryRecord record)
     {
         if (expiry != null)

@@ -98,7 +98,6 @@ final class SimClients
         all.add(client);
     }
 
-    /** A member has been replaced by a new one. */
     void onReplaced(final SimMember member)
     {
         releases.watch(member);

@@ -82,7 +82,6 @@ final class SimLink extends SimPart
         return isUp && isClientThere;
     }
 
-    /** The client sends to the member. */
     boolean sendRequest(
         final DirectBuffer head, final int headLength, final DirectBuffer body, final int bodyOffset, final int length)
     {
@@ -143,7 +142,6 @@ final class SimLink extends SimPart
         return arrivesNs;
     }
 
-    /** Delivers the replies that have arrived to the client. */
     void pollReplies(final ReplyAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)

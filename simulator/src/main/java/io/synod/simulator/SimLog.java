@@ -233,7 +233,6 @@ final class SimLog implements ProgramLog, ClientListener
         return !sequences.isEmpty() || !answers.isEmpty();
     }
 
-    /** Describes the pending requests. */
     String describe()
     {
         final List<Integer> waiting = new ArrayList<>(sequences.keySet());

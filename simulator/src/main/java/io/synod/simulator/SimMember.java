@@ -575,7 +575,6 @@ final class SimMember extends SimPart
         return steps;
     }
 
-    /** Describes this member for a failure report. */
     String describe()
     {
         if (replica == null)

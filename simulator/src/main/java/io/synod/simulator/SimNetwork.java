@@ -17,7 +17,6 @@ import io.synod.simulator.check.Violation;
 @Internal
 public final class SimNetwork extends SimPart
 {
-    /** Where a frame arrives. */
     public interface Receiver
     {
         void onFrame(int to, DirectBuffer frame, int length);

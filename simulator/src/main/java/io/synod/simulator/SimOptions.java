@@ -89,13 +89,11 @@ public record SimOptions(
             clients.withoutFaults(), 0, 0, 0, 0, 1, 0, disks.withoutRot(), hasTimeServer);
     }
 
-    /** As drawn, without disk corruption. */
     public SimOptions withoutRot()
     {
         return withDisks(disks.withoutRot());
     }
 
-    /** As drawn, with other limits. */
     public SimOptions withLimits(final Limits newLimits)
     {
         return new SimOptions(
@@ -103,7 +101,6 @@ public record SimOptions(
             clients, crashes, linkChanges, otherFaults, campaigns, maxClockRate, crashInside, disks, hasTimeServer);
     }
 
-    /** As drawn, with other disks. */
     public SimOptions withDisks(final DiskOptions newDisks)
     {
         return new SimOptions(

@@ -189,7 +189,6 @@ final class SimPipes extends SimPart
         }
     }
 
-    /** What was sent to a member. */
     ByteLedger ledger(final int memberId)
     {
         return ledgers.get(memberId);

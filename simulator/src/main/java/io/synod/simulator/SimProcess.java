@@ -238,7 +238,6 @@ public final class SimProcess
         return ending != null && scheduled == 0 && late.isEmpty() && !log.isWaiting();
     }
 
-    /** Describes what the program is waiting for. */
     String describe()
     {
         return log.isWaiting() ? log.describe() : scheduled > 0 ? "it has scheduled tasks" :

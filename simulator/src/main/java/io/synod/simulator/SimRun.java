@@ -54,7 +54,6 @@ public final class SimRun
         }
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null);

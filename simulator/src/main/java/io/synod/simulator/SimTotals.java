@@ -25,7 +25,6 @@ public final class SimTotals
     private long measuredRuns;
     private long wideAreaRuns;
 
-    /** Adds a run of a scenario. */
     public void add(final Scenario scenario, final SimReport report)
     {
         add(report);
@@ -33,7 +32,6 @@ public final class SimTotals
         wideAreaRuns += scenario == Scenario.WIDE_AREA ? 1 : 0;
     }
 
-    /** Adds a run. */
     public void add(final SimReport report)
     {
         seeds++;

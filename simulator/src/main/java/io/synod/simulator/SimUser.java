@@ -11,7 +11,6 @@ abstract class SimUser extends SimPolled
     private final long paceNs;
     private long dueNs;
 
-    /** A client that begins soon. */
     SimUser(final int client, final SimClients clients, final Application application, final int asked)
     {
         super(clients, new SimRandom(clients.options.seed(), "user" + client));

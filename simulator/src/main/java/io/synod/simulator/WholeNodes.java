@@ -187,7 +187,6 @@ public final class WholeNodes
         return log(logId).order.commandCount();
     }
 
-    /** Returns the means to inject faults. */
     public NodeFaults faults()
     {
         return new NodeFaults(this);

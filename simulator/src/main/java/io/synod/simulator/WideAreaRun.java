@@ -56,7 +56,6 @@ public final class WideAreaRun
         everybody = options.membership().members();
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(seed, null);

@@ -47,7 +47,6 @@ public final class ZonesRun
         this.random = random;
     }
 
-    /** Runs a seed. */
     public static SimReport run(final long seed)
     {
         return run(seed, null);

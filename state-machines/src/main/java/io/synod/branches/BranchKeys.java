@@ -87,7 +87,6 @@ public record BranchKeys(String application)
         return table() + "owner/" + name;
     }
 
-    /** Holds a {@link BranchRecord}. */
     public String branch(final String id)
     {
         return table() + "branch/" + id;
@@ -99,7 +98,6 @@ public record BranchKeys(String application)
         return table() + "foreign/" + id;
     }
 
-    /** The key that holds a record. */
     public String of(final BranchRecord record)
     {
         return record.isForeign() ? foreign(record.id()) : branch(record.id());

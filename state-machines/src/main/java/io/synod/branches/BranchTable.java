@@ -92,7 +92,6 @@ public final class BranchTable
         return records.get(id);
     }
 
-    /** The revision at which an existing record was created. */
     public long created(final String id)
     {
         return values.get(keys.of(record(id))).created();

@@ -37,7 +37,6 @@ final class RecentSteps
         this.maxBytes = maxBytes;
     }
 
-    /** Whether retention is on at this replicated time. */
     boolean areKept(final long timeNs)
     {
         return timeNs < untilNs;

@@ -72,7 +72,6 @@ final class Tree
         return digest + zxid;
     }
 
-    /** Approximate heap bytes of all nodes. */
     long heapBytes()
     {
         return heap;
@@ -130,7 +129,6 @@ final class Tree
         }
     }
 
-    /** Adds a child to an existing node. */
     void add(final String path, final Znode node)
     {
         final Znode parent = get(TreePath.parentOf(path));

@@ -35,13 +35,11 @@ public sealed interface TreeOp
     {
     }
 
-    /** Replaces the data of a node. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record SetData(String path, byte[] data, int version) implements TreeOp
     {
     }
 
-    /** Replaces the ACL of a node. */
     record SetAcl(String path, List<Acl> acl, int version) implements TreeOp
     {
     }

@@ -29,7 +29,6 @@ public final class TreeRequest
     static final int NO_ROOM = 7;
     /** A member reports its heap limit for the tree. */
     static final int LIMIT = 8;
-    /** Imports nodes from another tree. */
     static final int IMPORT = 9;
     /** Like {@link #HELLO}, but also makes all members retain their steps for a minute, for copies of the tree. */
     static final int FOLLOW = 10;

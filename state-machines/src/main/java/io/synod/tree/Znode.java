@@ -249,7 +249,6 @@ public final class Znode implements KeyTree.Item
         return (long)key.length + (data == null ? 0 : data.length);
     }
 
-    /** Approximate heap bytes. */
     long heapBytes()
     {
         return (long)OVERHEAD + key.length + Acl.heapBytesOf(acl) +

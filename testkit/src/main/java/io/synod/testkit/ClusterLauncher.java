@@ -98,7 +98,6 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
         return directory;
     }
 
-    /** The member's data directory. */
     public Path dataOf(final int memberId)
     {
         return directory.resolve("member-" + memberId);

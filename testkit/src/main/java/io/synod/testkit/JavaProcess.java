@@ -114,7 +114,6 @@ public class JavaProcess
         }
     }
 
-    /** Starts it, or starts it again. */
     public void start(final ProcessBuilder builder)
     {
         if (isAlive())
@@ -137,7 +136,6 @@ public class JavaProcess
         isEnded = false;
     }
 
-    /** Sends the standard output and the errors to the log. */
     protected void redirect(final ProcessBuilder builder, final ProcessBuilder.Redirect toLog)
     {
         builder.redirectErrorStream(true).redirectOutput(toLog);
@@ -161,7 +159,6 @@ public class JavaProcess
         return !isEnded && !isPaused && process.isAlive();
     }
 
-    /** Whether it was paused with {@link #pause}. */
     public final boolean isPaused()
     {
         return isPaused;
@@ -262,7 +259,7 @@ public class JavaProcess
         }
     }
 
-    /** It and its children. */
+    /** The process and its descendants. */
     protected final Stream<ProcessHandle> all()
     {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants());

@@ -154,7 +154,6 @@ public abstract class TestDatabase implements AutoCloseable
         start();
     }
 
-    /** All that the server has logged. */
     public final String output()
     {
         return server.output();

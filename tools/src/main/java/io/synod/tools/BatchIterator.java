@@ -16,7 +16,6 @@ final class BatchIterator
     {
     }
 
-    /** Gets each command. */
     interface Visitor
     {
         void onCommand(long sequence, long sessionId, long requestId, int length, String prefix);

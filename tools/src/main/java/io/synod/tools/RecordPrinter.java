@@ -6,7 +6,6 @@ import io.synod.journal.InspectedRecord;
 /** Prints the records of a journal. */
 interface RecordPrinter
 {
-    /** Prints a record with its commands. */
     void onRecord(InspectedRecord record);
 
     /** Prints a range in which no record can be read. */

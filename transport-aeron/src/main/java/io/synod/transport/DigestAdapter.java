@@ -9,7 +9,6 @@ import io.synod.codecs.peer.StateDigestDecoder;
 /** Decodes the frames in which peers report their state machines' digests. */
 public final class DigestAdapter extends CountedFrames
 {
-    /** The template id of the frames that this adapter handles. */
     public static final int TEMPLATE_ID = StateDigestDecoder.TEMPLATE_ID;
 
     private final StateDigestDecoder stateDigest = new StateDigestDecoder();

@@ -55,7 +55,6 @@ final class FrameHead
             .reserved(0);
     }
 
-    /** Sends a frame without a body. */
     boolean send(final int to, final int templateId, final int blockLength, final int headLength)
     {
         return offer(to, templateId, blockLength, headLength, buffer, 0, 0);

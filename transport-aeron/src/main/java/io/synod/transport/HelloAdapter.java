@@ -14,7 +14,6 @@ import io.synod.codecs.peer.HelloDecoder;
  */
 public final class HelloAdapter extends CountedFrames
 {
-    /** The template id of the frames that this adapter handles. */
     public static final int TEMPLATE_ID = HelloDecoder.TEMPLATE_ID;
 
     private static final int KNOWN_FLAGS = 0b1;

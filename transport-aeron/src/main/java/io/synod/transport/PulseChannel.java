@@ -16,7 +16,6 @@ import io.synod.protocol.Pulse;
  */
 public final class PulseChannel extends CountedFrames
 {
-    /** The template id of the frames that this channel handles. */
     public static final int TEMPLATE_ID = PulseDecoder.TEMPLATE_ID;
 
     /** The {@code groupId} of pulses: the catalog's, which every node with named logs knows. */

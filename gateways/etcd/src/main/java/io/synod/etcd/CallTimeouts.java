@@ -18,7 +18,6 @@ final class CallTimeouts
     private final Call sentinel = new Call(null, 0);
     private boolean isTimerSet;
 
-    /** A pending call. */
     static final class Call
     {
         private final CompletableFuture<?> answer;
@@ -57,7 +56,6 @@ final class CallTimeouts
         return call;
     }
 
-    /** Stops timing a call. */
     synchronized void end(final Call call)
     {
         if (call.older != null)

@@ -23,7 +23,6 @@ final class Ranges
 {
     /** As a range end, a single zero byte means that the range is unbounded. */
     static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
-    /** The order of keys. */
     static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     private Ranges()

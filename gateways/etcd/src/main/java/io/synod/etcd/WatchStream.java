@@ -313,7 +313,6 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
     }
 
-    /** Removes a watch that the server has cancelled. */
     synchronized void remove(final Watcher watcher)
     {
         watchers.remove(watcher.id, watcher);

@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import org.apache.kafka.common.protocol.ApiKeys;
-import io.synod.connections.ConnectionThreads;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 import io.synod.SynodException;
+import io.synod.connections.ConnectionThreads;
 import io.synod.failure.Reason;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;

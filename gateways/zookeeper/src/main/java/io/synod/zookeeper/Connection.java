@@ -338,7 +338,6 @@ final class Connection implements ReadRequests.Reader
         answer();
     }
 
-    /** Sends a request to the members. */
     private void order(final Request request, final Function<TreeRequest.Origin, byte[]> command)
     {
         request.isWaiting = true;

@@ -27,7 +27,6 @@ import io.synod.tree.TreeView;
  */
 final class TreeChannel implements TreeFollower
 {
-    /** Receives the steps. */
     interface Listener
     {
         /** Called for each step, before the step's {@link Waiter}. */

@@ -11,6 +11,5 @@ interface Watcher
     /** Reports a change. The type is the protocol's event code, and the ACL decides who may see the event. */
     void onEvent(int type, String path, long zxid, List<Acl> acl);
 
-    /** The id of the watcher's session. */
     long session();
 }

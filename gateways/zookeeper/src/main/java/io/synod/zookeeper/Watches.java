@@ -75,7 +75,6 @@ final class Watches
         }
     }
 
-    /** Removes the watches of a type. */
     void remove(final String path, final int kind, final Watcher watcher)
     {
         check(path, kind, watcher);

@@ -35,7 +35,6 @@ final class RegistryMeters
     private final Set<Meter> present = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean hasEnded;
 
-    /** The name and labels that identify one meter. */
     private record Series(String name, Tags labels)
     {
     }
@@ -133,7 +132,6 @@ final class RegistryMeters
         entry.times.follow(timer, counts, sum);
     }
 
-    /** Removes all meters permanently. */
     synchronized void remove()
     {
         hasEnded = true;

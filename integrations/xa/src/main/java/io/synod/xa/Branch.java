@@ -83,7 +83,6 @@ record Branch(String owner, long transaction, String id, String xid)
         return owner.substring(0, owner.indexOf('-'));
     }
 
-    /** The text of any Xid, as in {@link BranchRecord#xid}. */
     static String textOf(final Xid xid)
     {
         return xid.getFormatId() + ":" + hex(xid.getGlobalTransactionId()) + ':' + hex(xid.getBranchQualifier());

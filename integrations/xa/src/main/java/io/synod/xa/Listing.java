@@ -73,7 +73,6 @@ final class Listing
         Optional.ofNullable(Branch.of(xid)).ifPresent(branch -> elsewhere.put(branch.id(), otherDatabase));
     }
 
-    /** Returns a copy. */
     Map<Branch, Xid> prepared()
     {
         return new LinkedHashMap<>(prepared);

@@ -20,7 +20,6 @@ final class Worker
     private final Thread thread;
     private volatile boolean isClosed;
 
-    /** What a worker does. */
     interface Task
     {
         /** Returns whether no work remains. */

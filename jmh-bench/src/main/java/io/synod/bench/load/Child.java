@@ -35,7 +35,6 @@ public final class Child extends JavaProcess implements AutoCloseable
         this.log = log;
     }
 
-    /** Starts a process. */
     public static Child launch(final ProcessBuilder builder, final Path log)
     {
         final Child child = new Child(log);
@@ -164,7 +163,6 @@ public final class Child extends JavaProcess implements AutoCloseable
         return all().map(each -> CpuTime.ofProcess(each.pid())).reduce(CpuTime.ZERO, CpuTime::plus);
     }
 
-    /** The CPU time of its JIT compilers. */
     public long compilersNs()
     {
         return CpuTime.ofCompilers(process().pid()).totalNs();

@@ -29,7 +29,6 @@ public record ClientResult(
     /** Shorter gaps are normal, and are not recorded. */
     public static final long MIN_GAP_NS = 5_000_000L;
 
-    /** Combines the results of two clients. */
     public ClientResult plus(final ClientResult other)
     {
         final Histogram both = latencies.copy();

@@ -94,7 +94,6 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return warmUpSeconds == UNTIL_WARM;
     }
 
-    /** Commands at a fixed rate. */
     public static Load open(final int payload, final double rate, final int warmUpSeconds, final int seconds)
     {
         return new Load(Kind.OPEN, payload, MAX_WINDOW, rate, warmUpSeconds, seconds);
@@ -120,7 +119,6 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return kind + " " + payload + " " + window + " " + rate + " " + warmUpSeconds + " " + seconds + " " + stopped;
     }
 
-    /** Describes this load for tables. */
     public String describe()
     {
         final String commands = payload + " B, ";

@@ -18,7 +18,6 @@ public final class Requests
     {
     }
 
-    /** Computes the response to a request. */
     public interface Responder
     {
         Object respond(String request) throws Exception;

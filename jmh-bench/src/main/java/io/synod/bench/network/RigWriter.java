@@ -66,7 +66,6 @@ public final class RigWriter implements Client.Acks
                 Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
         }
 
-        /** Returns the rate of acknowledgements. */
         public double perSecond()
         {
             return commands * 1e9 / durationNs;

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 /** CPU time in user mode and in the kernel, as Linux reports it in {@code /proc}. Zero on other systems. */
 public record CpuTime(long userNs, long systemNs)
 {
-    /** No time at all. */
     public static final CpuTime ZERO = new CpuTime(0, 0);
 
     /** {@code /proc} counts in hundredths of a second, whatever the kernel's timer frequency. */
@@ -79,7 +78,6 @@ public record CpuTime(long userNs, long systemNs)
             Long.parseLong(fields[USER_FIELD]) * TICK_NS, Long.parseLong(fields[USER_FIELD + 1]) * TICK_NS);
     }
 
-    /** The sum of both. */
     public CpuTime plus(final CpuTime other)
     {
         return new CpuTime(userNs + other.userNs, systemNs + other.systemNs);
@@ -91,7 +89,6 @@ public record CpuTime(long userNs, long systemNs)
         return new CpuTime(userNs - earlier.userNs, systemNs - earlier.systemNs);
     }
 
-    /** User and system time together. */
     public long totalNs()
     {
         return userNs + systemNs;

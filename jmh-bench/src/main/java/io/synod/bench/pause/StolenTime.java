@@ -23,7 +23,6 @@ public final class StolenTime
         before = read();
     }
 
-    /** Begins to count. */
     public static StolenTime start()
     {
         return start(PROCESSORS);

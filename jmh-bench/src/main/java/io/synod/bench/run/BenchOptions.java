@@ -102,7 +102,6 @@ final class BenchOptions extends ClusterOptions
         return profile.isTuned() ? tunedJvmOptions() : plainJvmOptions();
     }
 
-    /** Whether a contender is Synod, or built on it. */
     static boolean isSynod(final String contender)
     {
         return SYNODS.contains(contender);

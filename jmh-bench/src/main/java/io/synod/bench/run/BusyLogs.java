@@ -113,7 +113,6 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         }
     }
 
-    /** The CPU time of a member without its JIT compilers. */
     static long cpuNs(final Child member)
     {
         return member.userAndSystemTime().totalNs() - member.compilersNs();

@@ -24,7 +24,6 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
         return load.kind() == Load.Kind.FAIL_OVER || load.stopped() > 0;
     }
 
-    /** Whether a contender can run this case. */
     boolean suits(final Contender contender)
     {
         return (!disturbsMembers() || contender.survivesItsLeader()) &&

@@ -61,7 +61,6 @@ class ClusterOptions extends RunOptions
         return all;
     }
 
-    /** The JVM flags of a tuned run. */
     List<String> tunedJvmOptions()
     {
         final List<String> all = new ArrayList<>(jvm.isEmpty() ? TUNED_HEAP : jvm);

@@ -110,7 +110,6 @@ final class ClusterRun
         return cluster.members.stream().mapToLong(member -> Long.parseLong(member.await("", Child.PATIENCE))).toArray();
     }
 
-    /** Members first, then clients. */
     private List<CpuTime> cpuTimes()
     {
         return Stream.concat(cluster.members.stream(), clients.stream()).map(Child::userAndSystemTime).toList();

@@ -16,7 +16,6 @@ abstract class ClusterScenario extends Scenario
     @Mixin
     ClusterOptions options;
 
-    /** Runs a measurement on a new, tuned cluster of a system. */
     final void onCluster(final String system, final Cluster.Measurement measurement) throws Exception
     {
         onCluster(system, options.settings(), options.tunedJvmOptions(), measurement);

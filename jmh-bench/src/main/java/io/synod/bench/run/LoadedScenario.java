@@ -93,7 +93,6 @@ abstract class LoadedScenario extends ClusterScenario
         return (counter(leader, DECIDED) - before) / secondsSince(startNs);
     }
 
-    /** Waits until a member's counter reaches a value. */
     final void awaitCounter(final int memberId, final String name, final long value)
     {
         cluster.members.get(memberId).letRunUntil("member " + memberId + " has " + name + "=" + value, WAIT_LIMIT,

@@ -111,7 +111,6 @@ final class Plots
         style(chart.getStyler(), results.contenders().size());
         chart.getStyler().setYAxisLogarithmic(true);
         chart.getStyler().setYAxisTickLabelsFormattingFunction(Plots::time);
-        // One place on the axis for each percentile.
         chart.getStyler().setXAxisTickLabelsFormattingFunction(Plots::percentile);
         for (final String contender : results.contenders())
         {

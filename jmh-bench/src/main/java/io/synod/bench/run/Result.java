@@ -61,14 +61,12 @@ record Result(
         return clients.acks() == 0 ? Double.NaN : total / (double)clients.acks();
     }
 
-    /** A percentile of the latency. */
     double micros(final double percentile)
     {
         final Histogram latencies = clients.latencies();
         return latencies.getTotalCount() == 0 ? Double.NaN : latencies.getValueAtPercentile(percentile) / 1e3;
     }
 
-    /** The median of the recoveries. */
     double recoveryMillis()
     {
         return Metric.median(recoveriesNs, ns -> ns / 1e6);
@@ -79,7 +77,6 @@ record Result(
         return recoveriesNs.stream().mapToDouble(ns -> ns / 1e6).max().orElse(Double.NaN);
     }
 
-    /** The progress output. */
     String describe()
     {
         final String start = format("round %d %-13s %s: ", round, spec.contender(), row.describe());

@@ -51,7 +51,6 @@ class RunOptions
         return new ClassPaths(contenders);
     }
 
-    /** The JVM flags of a run with the default options. */
     List<String> plainJvmOptions()
     {
         return Stream.concat(jvm.stream(), Stream.of(NO_PERF_FILE)).toList();

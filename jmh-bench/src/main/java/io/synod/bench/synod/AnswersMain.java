@@ -46,7 +46,6 @@ public final class AnswersMain
     {
     }
 
-    /** The measurements of one kind. */
     private static final class Figures
     {
         private final Calls requests;

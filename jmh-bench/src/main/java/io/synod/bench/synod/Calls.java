@@ -8,7 +8,6 @@ import java.util.concurrent.Semaphore;
 /** Sends requests of one kind from one thread, which waits for an answer or for space in the window. */
 interface Calls extends AutoCloseable
 {
-    /** Sends one request. */
     @FunctionalInterface
     interface Sender
     {
@@ -18,13 +17,11 @@ interface Calls extends AutoCloseable
     /** Sends one request, and waits until fewer than {@code window} are in flight. */
     void send(int window) throws InterruptedException, ExecutionException;
 
-    /** Waits for all answers. */
     void await() throws InterruptedException, ExecutionException;
 
     @Override
     void close();
 
-    /** Requests that return futures. */
     final class OfFutures implements Calls
     {
         private static final int CAPACITY = 1 << 20;

@@ -48,7 +48,6 @@ public final class StoreContender implements Contender
         return new StoreLoadClient(client, Boolean.parseBoolean(setup.options().get(READS)));
     }
 
-    /** The key that the command with this number uses. */
     public static String key(final long number)
     {
         return "bench/" + number % StoreLoadClient.KEYS;

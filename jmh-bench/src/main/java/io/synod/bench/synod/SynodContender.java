@@ -87,7 +87,6 @@ public final class SynodContender implements Contender
         return SynodLoadClient.connect(newClient(setup));
     }
 
-    /** Connects a client to the whole cluster. */
     public static SynodClient newClient(final ClusterSetup setup)
     {
         return SynodClient.connect(clientConfig(setup, IntStream.range(0, setup.members())));

@@ -36,7 +36,6 @@ public interface Client extends AutoCloseable
     @Override
     void close();
 
-    /** Receives acknowledgements. */
     @FunctionalInterface
     interface Acks
     {

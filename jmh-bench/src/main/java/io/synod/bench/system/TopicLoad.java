@@ -16,7 +16,6 @@ import org.agrona.DirectBuffer;
  */
 public abstract class TopicLoad extends AsyncClient
 {
-    /** The name of the topic and of the consumer group. */
     public static final String NAME = "bench";
     public static final int PARTITIONS = 16;
 

@@ -11,7 +11,6 @@ import java.nio.channels.SocketChannel;
 /** A client with a session. It checks that replies come in the order of its requests, and that none is an error. */
 final class Connection implements AutoCloseable
 {
-    /** Notified of each reply. */
     interface Replies
     {
         void onReply();
@@ -120,7 +119,6 @@ final class Connection implements AutoCloseable
         }
     }
 
-    /** Reads the replies and events that have arrived. */
     void read(final Replies replies) throws IOException
     {
         fill();

@@ -39,7 +39,6 @@ final class Request
         request.putInt(XID_AT, xid);
     }
 
-    /** A new session. */
     static ByteBuffer connect(final int timeoutMs)
     {
         final ByteBuffer request = ByteBuffer.allocateDirect(64);

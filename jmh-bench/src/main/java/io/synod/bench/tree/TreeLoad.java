@@ -31,7 +31,6 @@ public final class TreeLoad implements AutoCloseable
         CREATE
     }
 
-    /** The results of a run. */
     public record Figures(long requests, double rate, double medianUs, double p99Us, double longestUs)
     {
     }
@@ -41,7 +40,6 @@ public final class TreeLoad implements AutoCloseable
     private static final double NANOS_PER_MICRO = 1e3;
     private static final String ROOT = "/bench";
 
-    /** One client under load. */
     private final class Client implements Connection.Replies
     {
         private final Connection connection;
@@ -191,7 +189,6 @@ public final class TreeLoad implements AutoCloseable
         }
     }
 
-    /** Ends all sessions. */
     @Override
     public void close() throws IOException
     {

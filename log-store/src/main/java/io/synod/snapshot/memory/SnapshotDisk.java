@@ -153,7 +153,6 @@ public final class SnapshotDisk implements SnapshotStorage
 
     // Disk failures.
 
-    /** Simulates a power failure. */
     public void losePower()
     {
         final double kept = random.nextInt(4) / 3.0;

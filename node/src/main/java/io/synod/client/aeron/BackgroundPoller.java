@@ -98,7 +98,7 @@ final class BackgroundPoller
         }
     }
 
-    /** Returns how long to nap. */
+    /** Returns how long to sleep. */
     private long tendNeglected(final long nowNs)
     {
         ClientConnection neglected = null;

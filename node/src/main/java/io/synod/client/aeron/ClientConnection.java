@@ -414,7 +414,6 @@ public final class ClientConnection implements AutoCloseable
         return connectionId;
     }
 
-    /** Takes an answer for this connection. */
     void onAnswer(final DirectBuffer buffer, final int offset, final int length)
     {
         // The response is dropped if the inbox is full.

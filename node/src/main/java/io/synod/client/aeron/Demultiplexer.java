@@ -51,7 +51,6 @@ final class Demultiplexer
         count = connections.size();
     }
 
-    /** Registers a connection that receives commands. */
     void subscribe(final ClientConnection connection)
     {
         if (connection.sharesCommands())

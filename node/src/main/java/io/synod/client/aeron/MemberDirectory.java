@@ -39,7 +39,6 @@ final class MemberDirectory
         members = configured;
     }
 
-    /** The addresses in use. */
     MemberAddresses members()
     {
         return members;

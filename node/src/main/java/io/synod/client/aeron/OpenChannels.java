@@ -261,7 +261,6 @@ final class OpenChannels
         return namedLinks[memberId];
     }
 
-    /** The stream on which all members answer. */
     int repliesStreamId()
     {
         return repliesStreamId;

@@ -68,7 +68,6 @@ public final class PollingThreads
         return isNotified;
     }
 
-    /** Removes a listener that {@link #addListener} registered. */
     public void removeListener(final Runnable listener)
     {
         pollers.removeListener(listener);

@@ -258,7 +258,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return poll(handler, NO_QUERIES);
     }
 
-    /** As {@link #poll(AckHandler)}, with a handler for the answers to queries. */
     public int poll(final AckHandler handler, final AnswerHandler answerHandler)
     {
         if (!use.tryUse())
@@ -388,7 +387,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return use.isClosed() ? CLOSED : look((self, unused) -> self.core.queries().obstacle(), 0);
     }
 
-    /** Number of queries without an answer. */
     public int waitingQueries()
     {
         return (int)look((self, unused) -> self.core.queries().waiting() + self.deferred.answerCount(), 0);

@@ -296,7 +296,6 @@ public final class RemoteSubscription extends WaitingSubscription
         napNs = Math.min(2 * napNs, core.isServed() && connection.isWokenByDatagrams() ? IDLE_NAP_NS : SHORT_NAP_NS);
     }
 
-    /** The exception for a subscription whose cluster was replaced. */
     static IllegalStateException replaced()
     {
         return new SynodException(Reason.CLUSTER_REPLACED,

@@ -33,7 +33,6 @@ public final class BackupClient implements AutoCloseable
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
 
-    // The current attempt.
     private int memberId;
     private long backupId;
     private BackupWriter writer;

@@ -44,7 +44,6 @@ class ExplainedFuture<T> extends CompletableFuture<T>
         }
     }
 
-    /** The timed wait itself. */
     T await(final long timeout, final TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException
     {
         return super.get(timeout, unit);

@@ -52,7 +52,6 @@ public final class ClusterLogs implements NamedLogs
         catalog = new CatalogClient(connection, () -> Tokens.RANDOM.nextLong());
     }
 
-    /** The connection to the catalog. */
     public CatalogLink link()
     {
         return connection;
@@ -237,7 +236,6 @@ public final class ClusterLogs implements NamedLogs
         known.computeIfPresent(name, (key, log) -> log.forgetIfBefore(id) ? null : log);
     }
 
-    /** A log that this process has used. */
     private final class Known
     {
         private final LogRoute route;

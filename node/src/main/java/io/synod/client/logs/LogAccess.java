@@ -116,7 +116,6 @@ public sealed class LogAccess permits NamedLogAccess
         return new Starts(log, this::newClient, localMember(), Starts.TIMEOUT);
     }
 
-    /** Subscribes to a stream from a member. */
     public Subscription subscribe(final OrderedLog log, final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);

@@ -38,7 +38,6 @@ public final class NamedLogAccess extends LogAccess
         futures = connector.futures.newChild(() -> connector.newClient(connect().carried()), lingerNs);
     }
 
-    /** The route to the log's replicas. */
     public LogRoute route()
     {
         return route;

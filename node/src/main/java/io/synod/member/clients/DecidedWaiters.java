@@ -25,7 +25,6 @@ public final class DecidedWaiters
     private final AtomicBoolean isRelayDue = new AtomicBoolean();
     private volatile Throwable fault;
 
-    /** The wait state of one subscription. */
     static final class Waiter
     {
         /** Null while it does not wait. */

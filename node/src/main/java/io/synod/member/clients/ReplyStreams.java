@@ -65,7 +65,7 @@ final class ReplyStreams
             {
                 return null;
             }
-            // Connections that use a failed one keep it until they connect again.
+            // Connections that use a failed stream keep it until they connect again.
             shared = new Shared(key, stream, nowNs);
             byKey.put(key, shared);
         }

@@ -15,7 +15,6 @@ public enum LogLevel
         this.lowest = lowest;
     }
 
-    /** Whether an event of this level is logged. */
     public boolean includes(final Level level)
     {
         return level.getSeverity() >= lowest.getSeverity();

@@ -20,7 +20,6 @@ import io.synod.transport.aeron.MemberAddresses;
  */
 public final class Formation implements StartupPhase
 {
-    /** Sends a hello to a member. */
     @FunctionalInterface
     public interface HelloSender
     {

@@ -13,7 +13,6 @@ import io.synod.quorum.Group;
  */
 public final class Joining implements StartupPhase
 {
-    /** Sends an application to a member. */
     @FunctionalInterface
     public interface AdmissionRequester
     {

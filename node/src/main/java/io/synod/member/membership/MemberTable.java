@@ -145,7 +145,6 @@ final class MemberTable
         nextVoters = MemberSet.without(nextVoters, id);
     }
 
-    /** Whether another member has the address of this one. */
     boolean isTaken(final int member)
     {
         final long others = MemberSet.without(members(), member);

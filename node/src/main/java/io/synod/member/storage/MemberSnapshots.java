@@ -61,7 +61,6 @@ public final class MemberSnapshots implements AutoCloseable
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
 
-    /** The log state in the newest snapshot. */
     public LogState newestLog()
     {
         return SnapshotSections.newestLog(store);

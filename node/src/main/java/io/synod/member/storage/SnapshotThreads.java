@@ -116,7 +116,6 @@ public final class SnapshotThreads
         }
     }
 
-    /** The jobs of one log. */
     public final class Lane implements Executor, AutoCloseable
     {
         private final Consumer<Throwable> reports;

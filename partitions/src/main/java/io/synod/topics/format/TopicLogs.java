@@ -70,7 +70,6 @@ public record TopicLogs(String topic)
         return count(log.options(), PARTITIONS).orElse(0);
     }
 
-    /** The number of partitions with which a topic was created, from the options of a partition. */
     public static int initialPartitionsOf(final LogOptions options)
     {
         return count(options, INITIAL_PARTITIONS).or(() -> count(options, PARTITIONS)).orElse(0);
@@ -131,7 +130,6 @@ public record TopicLogs(String topic)
             Integer.parseInt(number) >= partitionsOf(log);
     }
 
-    /** The id of the topic that a log belongs to. */
     public static String topicIdOf(final LogInfo log)
     {
         return log.options().property(TOPIC_ID).orElse(Integer.toString(log.id()));
@@ -186,7 +184,6 @@ public record TopicLogs(String topic)
         return changed;
     }
 
-    /** The options of a log that is restored into the topic with this id. */
     public static LogOptions withTopicId(final LogOptions options, final int topicId)
     {
         return options.withProperty(TOPIC_ID, Integer.toString(topicId));
@@ -203,7 +200,6 @@ public record TopicLogs(String topic)
         return plain;
     }
 
-    /** The options of the log for the groups of the topic that this partition belongs to. */
     public static LogOptions groupsOptions(final LogInfo partition)
     {
         return LogOptions.defaults().withReplicas(partition.options().replicas()).withMachine(GROUPS_KIND)

@@ -17,7 +17,6 @@ public record Span(byte[] from, byte[] limit)
         return new Span(key, after(key));
     }
 
-    /** Returns the next key in byte order. */
     public static byte[] after(final byte[] key)
     {
         return Arrays.copyOf(key, key.length + 1);

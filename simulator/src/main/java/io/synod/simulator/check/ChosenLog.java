@@ -88,7 +88,6 @@ public final class ChosenLog
         return proposedEpoch > membership().epoch();
     }
 
-    /** The last membership that is chosen. */
     public Membership membership()
     {
         return changes.get(changes.size() - 1).group().membership();
@@ -141,7 +140,7 @@ public final class ChosenLog
         }
     }
 
-    /** A member takes a slot as decided. */
+    /** A member has learned that a slot is decided. */
     public void onDecided(final int memberId, final long slot, final long originBallot)
     {
         Violation.check(chosenOrigin.get(slot) != Ballot.NONE, "I9", "decided before chosen", memberId, slot);
@@ -156,7 +155,7 @@ public final class ChosenLog
         return decidedThrough;
     }
 
-    /** A leader takes a slot as decided by the votes of its ballot. */
+    /** A leader has decided a slot from the votes of its ballot. */
     public void onLeaderDecided(final long ballot, final long slot)
     {
         final Membership membership = before(slot).group().membership();

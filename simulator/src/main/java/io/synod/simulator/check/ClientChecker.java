@@ -55,7 +55,7 @@ public final class ClientChecker
             order.isClosed(sessionId), "I14", "told that a session has ended that is open", sessionId);
     }
 
-    /** All that is in the order was sent. */
+    /** Checks that every decided command was sent by a client. */
     public void checkOrder()
     {
         for (long sequence = 1; sequence <= order.commandCount(); sequence++)

@@ -15,7 +15,7 @@ import io.synod.protocol.Ballot;
  */
 final class DurableMirror
 {
-    /** Told of each vote, once it is durable. */
+    /** Receives each vote once it is durable. */
     interface Votes
     {
         void onVote(int memberId, long ballot, long slot, long originBallot);

@@ -75,7 +75,6 @@ public final class MemberChecker
             memberId, (voter, ballot, slot, origin) -> chosen.onVote(voter, digest, ballot, slot, origin));
     }
 
-    /** The member has appended a record. */
     public void onAppend(final MemoryRecord record)
     {
         if (record.type() == MemoryRecord.Type.ACCEPT || record.type() == MemoryRecord.Type.RE_ACCEPT)
@@ -93,7 +92,6 @@ public final class MemberChecker
         }
     }
 
-    /** A record of the member has become durable. */
     public void onDurable(final MemoryRecord record)
     {
         mirror.onDurable(record);
@@ -216,7 +214,6 @@ public final class MemberChecker
         return (before >> 8) / MAX_RUNS != (life >> 8) / MAX_RUNS && runOfBallot.get(-ballot) == 0;
     }
 
-    /** The member sends a promise. */
     public void onSendPromise(final long ballot, final PromisePart part)
     {
         Violation.check(mirror.promisedBallot() >= ballot, "I6", "a promise left before it was durable", memberId,

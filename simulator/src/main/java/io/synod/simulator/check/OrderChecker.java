@@ -198,7 +198,6 @@ public final class OrderChecker
             command, sequence, commands.get((int)sequence - 1));
     }
 
-    /** A client has read a command. */
     public void onRead(
         final long sequence,
         final long timeNs,
@@ -243,7 +242,6 @@ public final class OrderChecker
         return commands.get((int)sequence - 1);
     }
 
-    /** The time of a decided command. */
     public long timeAt(final long sequence)
     {
         return records.get((int)sequence - 1).timeNs();

@@ -28,7 +28,6 @@ public final class ProducerChecker
     private static final int REMAINING_OFFSET = 8;
     private static final int COMMAND_LENGTH = 12;
 
-    /** A command of a producer. */
     private record Stored(String name, long number)
     {
     }
@@ -165,7 +164,6 @@ public final class ProducerChecker
             "a number is acknowledged, but is not at that sequence", number, sequence);
     }
 
-    /** A producer was told that it is fenced. */
     public void onFenced(final String name, final long instance, final long epoch)
     {
         boolean wasHolder = false;

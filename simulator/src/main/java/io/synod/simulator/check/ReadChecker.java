@@ -23,7 +23,6 @@ public final class ReadChecker
         this.chosen = chosen;
     }
 
-    /** The member has started. */
     public void onStart()
     {
         read = 0;

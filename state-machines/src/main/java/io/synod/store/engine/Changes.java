@@ -59,7 +59,6 @@ final class Changes
         return chunks.get((int)(place / CHUNK_LENGTH)).versions[(int)(place % CHUNK_LENGTH)];
     }
 
-    /** The revision of the version at an index. */
     long revision(final long index)
     {
         final long place = first + index;

@@ -38,7 +38,6 @@ public final class HeapShare
     /** Bytes used by the other state machines of this log. */
     private volatile long others;
     private volatile long otherLogs;
-    /** The lowest reported limit. */
     private volatile long reportedLimit = Long.MAX_VALUE;
     private volatile long used;
     private volatile long retained;
@@ -86,7 +85,6 @@ public final class HeapShare
         }
     }
 
-    /** Another member has reported its limit. */
     public void onReport(final int reporter, final long itsLimit, final long timeNs)
     {
         reports.put(reporter, new Report(itsLimit, timeNs));
@@ -118,7 +116,6 @@ public final class HeapShare
         return Math.max(used, retained);
     }
 
-    /** The effective limit in bytes. */
     public long limit()
     {
         return Math.min(reportedLimit, ownLimit());
@@ -129,7 +126,6 @@ public final class HeapShare
         return used >= limit();
     }
 
-    /** The limit of this member alone. */
     public long ownLimit()
     {
         final long ofLog = Math.max(MIN_LOG_LIMIT, mostBytes - otherLogs);

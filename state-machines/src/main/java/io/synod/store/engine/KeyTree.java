@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  */
 public final class KeyTree<T extends KeyTree.Item>
 {
-    /** What a tree has. */
+    /** A value in a tree. */
     public interface Item
     {
         /** Must not be changed. */

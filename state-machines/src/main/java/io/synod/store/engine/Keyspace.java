@@ -15,7 +15,6 @@ import java.util.function.Predicate;
  */
 public final class Keyspace
 {
-    /** Default limit of the history. */
     public static final long DEFAULT_HISTORY_BYTES = 64L << 20;
     /** Old versions that are forgotten at each commit, beside as many as it has made. */
     private static final int FORGOTTEN_AT_ONCE = 8;
@@ -92,7 +91,6 @@ public final class Keyspace
         return oldest;
     }
 
-    /** The oldest revision that can be watched from. */
     public long oldestWatchable()
     {
         if (watchable == changes.size() || changes.revision(watchable) == firstRevision + 1)
@@ -114,7 +112,6 @@ public final class Keyspace
         return firstRevision - FIRST_REVISION;
     }
 
-    /** Number of keys. */
     public long keys()
     {
         return keys;

@@ -15,7 +15,6 @@ public final class LeaseClock
     private long replicatedNs;
     private long nowNs;
 
-    /** Advances to a replicated time. */
     public void advance(final long timeNs)
     {
         nowNs += Math.max(0, Math.min(timeNs - replicatedNs, MAX_STEP_NS));

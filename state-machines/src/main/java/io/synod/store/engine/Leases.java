@@ -27,7 +27,6 @@ public final class Leases
         hasOwners = true;
     }
 
-    /** Advances the lease clock to a replicated time. */
     public void advance(final long timeNs)
     {
         clock.advance(timeNs);

@@ -68,7 +68,6 @@ final class TreeNode
         return high;
     }
 
-    /** Index of the child in which a key belongs. */
     int childOf(final byte[] key)
     {
         return Math.max(0, floor(key));

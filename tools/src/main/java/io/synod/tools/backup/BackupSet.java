@@ -81,7 +81,6 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         this(writtenMs, logs, Cut.CONSISTENT, List.of(), List.of());
     }
 
-    /** Names a log in a message. */
     public static String titleOf(final String name)
     {
         return MAIN.equals(name) ? "the main log" : "log '" + name + "'";

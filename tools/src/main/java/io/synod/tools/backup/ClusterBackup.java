@@ -263,7 +263,6 @@ final class ClusterBackup implements AutoCloseable
         return copies.get(0).summary();
     }
 
-    /** The bytes of all copies. */
     long length()
     {
         return copies.values().stream().mapToLong(copy -> copy.summary().length()).sum();

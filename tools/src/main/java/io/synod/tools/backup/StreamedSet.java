@@ -51,7 +51,6 @@ final class StreamedSet implements SetOutput
         position += bytes.length;
     }
 
-    /** The frames of one log. */
     private final class Copy implements BackupOutput
     {
         private final int id;

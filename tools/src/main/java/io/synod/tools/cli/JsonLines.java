@@ -12,7 +12,6 @@ import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 /** Prints JSON for programs: one object in each line. */
 public final class JsonLines
 {
-    /** Writes the fields of an object. */
     @FunctionalInterface
     public interface Fields
     {

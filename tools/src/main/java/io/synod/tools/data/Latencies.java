@@ -20,7 +20,6 @@ public final class Latencies
         histogram.recordValue(Math.max(0, Math.min(nanos, LONGEST_NS)));
     }
 
-    /** Forgets all latencies. */
     public void reset()
     {
         histogram.reset();
@@ -37,7 +36,6 @@ public final class Latencies
         return count() == 0 ? "p50 -  p99 -" : "p50 " + at(50) + "  p99 " + at(99);
     }
 
-    /** A full summary. */
     public String full()
     {
         return count() == 0 ? "none" : "p50 " + at(50) + ", p90 " + at(90) + ", p99 " + at(99) + ", p99.9 " + at(99.9) +

@@ -132,7 +132,6 @@ final class TailRun
             });
     }
 
-    /** Uses an open subscription. */
     @FunctionalInterface
     private interface Reading
     {

@@ -34,7 +34,6 @@ final class BankDemo
     private static final long TICK_MS = 50;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A change to the cluster. */
     @FunctionalInterface
     private interface Event
     {

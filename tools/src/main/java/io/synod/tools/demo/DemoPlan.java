@@ -104,7 +104,6 @@ final class DemoPlan
         return new Pacer(pipedLines == 0 ? 0 : Math.max(1.0 / seconds, (double)pipedLines / seconds));
     }
 
-    /** Describes what is appended. */
     String describe()
     {
         if (!isPiped)

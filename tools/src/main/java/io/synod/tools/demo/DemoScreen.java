@@ -33,7 +33,6 @@ final class DemoScreen
         out.flush();
     }
 
-    /** Prints an event. */
     void event(final String what)
     {
         say(time(System.nanoTime()) + "  " + bold(what));

@@ -13,7 +13,6 @@ import io.synod.tools.data.Latencies;
  */
 final class FailOver
 {
-    /** The steps of the fail-over. */
     enum Stage
     {
         AHEAD, KILLED, ANSWERED, RESTARTED, DONE

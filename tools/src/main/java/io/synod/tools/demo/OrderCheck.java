@@ -170,7 +170,6 @@ final class OrderCheck implements CommandHandler
         return problem;
     }
 
-    /** Number of commands read. */
     int read()
     {
         return read;

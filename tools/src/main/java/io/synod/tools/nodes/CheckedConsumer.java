@@ -72,7 +72,6 @@ final class CheckedConsumer implements AssignmentListener
     /** The handler throws until this time. */
     private long failsUntilNs;
 
-    /** The handler's deliberate failure. */
     private static final class HandlerFailure extends RuntimeException
     {
         private static final long serialVersionUID = 1L;

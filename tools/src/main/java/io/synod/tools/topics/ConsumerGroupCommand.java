@@ -188,7 +188,6 @@ public final class ConsumerGroupCommand extends CommandGroup
         }
     }
 
-    /** A command for one group. */
     abstract static class OneGroup extends LagTool
     {
         @Parameters(index = "0", paramLabel = "TOPIC", description = TOPIC)

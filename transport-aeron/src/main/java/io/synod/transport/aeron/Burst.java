@@ -20,7 +20,6 @@ final class Burst
 {
     static final int MAX_LENGTH = Configuration.MAX_UDP_PAYLOAD_LENGTH;
 
-    /** The result of sending a burst. */
     enum Outcome
     {
         SENT,

@@ -17,7 +17,6 @@ final class Channels
     /** Stream of frames between members. */
     static final int PEERS_STREAM_ID = 1;
 
-    /** Stream of requests from clients to a member. */
     static final int REQUESTS_STREAM_ID = 2;
 
     static final String IPC = CommonContext.IPC_CHANNEL;
@@ -58,7 +57,6 @@ final class Channels
         return streamId > REQUESTS_STREAM_ID && (streamId & IPC_REQUESTS_BIT) == 0;
     }
 
-    /** Makes a stream id for a client from a random number. */
     static int clientsStreamId(final int random)
     {
         final int streamId = random & (IPC_REQUESTS_BIT - 1);

@@ -16,7 +16,6 @@ public final class CommandsStream implements AutoCloseable
         this.subscriptions = subscriptions;
     }
 
-    /** The stream id to send to members. */
     public int streamId()
     {
         return streamId;

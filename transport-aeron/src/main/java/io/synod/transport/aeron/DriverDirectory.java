@@ -46,7 +46,6 @@ final class DriverDirectory
 
     /** The directory that was created here and must be deleted; null if the user has chosen the driver's directory. */
     private final Path own;
-    /** The directory for Aeron. */
     final String driver;
     /** Null if the driver is not started here. */
     private final Path lockFile;

@@ -25,7 +25,6 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class OwnHost
 {
-    /** The wildcard address. */
     static final String ANY = "0.0.0.0";
 
     private static final long LOOKUP_TIMEOUT_MS = 1_000;

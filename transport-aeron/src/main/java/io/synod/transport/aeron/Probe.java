@@ -48,7 +48,6 @@ public final class Probe
     private static final int TRIES = 3;
     private static final int NO_ALARM = -1;
 
-    /** The outcome of a probe. */
     public enum Reach
     {
         /** The host reports that no process listens at the port. */

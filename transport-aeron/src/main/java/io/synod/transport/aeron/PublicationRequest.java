@@ -103,7 +103,6 @@ final class PublicationRequest implements AutoCloseable
         return isFailed;
     }
 
-    /** Cancels the request. */
     @Override
     public void close()
     {

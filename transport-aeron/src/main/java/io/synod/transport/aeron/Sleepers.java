@@ -43,7 +43,6 @@ public final class Sleepers
         return sleeper;
     }
 
-    /** Removes a sleeper that {@link #addUnlisted} returned. */
     public synchronized void remove(final Sleeper sleeper)
     {
         unlisted = ArrayUtil.remove(unlisted, sleeper);
@@ -85,7 +84,6 @@ public final class Sleepers
         listeners = more;
     }
 
-    /** Removes a listener that {@link #addListener} added. */
     public synchronized void removeListener(final Runnable listener)
     {
         listeners = Arrays.stream(listeners).filter(known -> known != listener).toArray(Runnable[]::new);

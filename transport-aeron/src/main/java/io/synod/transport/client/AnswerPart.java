@@ -44,7 +44,6 @@ public final class AnswerPart
         return this;
     }
 
-    /** Sets the bytes of the part. */
     public AnswerPart bytes(final DirectBuffer newBuffer, final int newOffset, final int newLength)
     {
         buffer = newBuffer;

@@ -29,7 +29,6 @@ public final class BatchCursor
         return this;
     }
 
-    /** Moves to the next command. */
     public boolean next()
     {
         if (next >= limit)

@@ -45,13 +45,11 @@ public final class Histogram
             LIMITS_US[bucket] / (double)TimeUnit.SECONDS.toMicros(1);
     }
 
-    /** The number of samples in a bucket. */
     public long count(final int bucket)
     {
         return counts.getAcquire(bucket);
     }
 
-    /** Copies the count of each bucket into an array. */
     public void copyTo(final long[] counts)
     {
         for (int bucket = 0; bucket < SUM; bucket++)
@@ -92,7 +90,6 @@ public final class Histogram
         return count;
     }
 
-    /** The sum of all samples. */
     public long sumNs()
     {
         return counts.getAcquire(SUM);

@@ -149,7 +149,6 @@ public interface ReplyOutbox
      */
     boolean sendSavedPosition(long nonce, SavedPosition position, long result);
 
-    /** Sends the status of this member. */
     boolean sendStatus(long nonce, MemberStatus status);
 
     /** Answers a request to change the members with the decided slot of the change, or a code of {@code Proposal}. */

@@ -20,7 +20,6 @@ public interface RequestOutbox
      */
     boolean sendConnect(int repliesStreamId, int commandsStreamId, String responseChannel);
 
-    /** Ends the connection. */
     boolean sendDisconnect();
 
     /**
@@ -29,7 +28,6 @@ public interface RequestOutbox
      */
     boolean sendKeepAlive(long sessionId, long ackedThrough);
 
-    /** Asks for a new session. */
     boolean sendOpenSession(long nonce);
 
     /** Asks to append a command, which may be empty. The request id is one above the last one of the session. */
@@ -51,7 +49,6 @@ public interface RequestOutbox
     /** Asks for a new session under a producer's name. */
     boolean sendOpenProducer(long nonce, ProducerClaim claim);
 
-    /** Asks to close a session. */
     boolean sendCloseSession(long sessionId);
 
     /**
@@ -60,7 +57,6 @@ public interface RequestOutbox
      */
     boolean sendSubscribe(long subscriptionId, long fromSequence);
 
-    /** Ends a subscription. */
     boolean sendUnsubscribe(long subscriptionId);
 
     /** Raises the limit of a subscription to a named log: see {@link SubscriptionCredit}. */
@@ -69,7 +65,6 @@ public interface RequestOutbox
         return true;
     }
 
-    /** Asks for the status of the member. */
     boolean sendAskStatus(long nonce);
 
     /**

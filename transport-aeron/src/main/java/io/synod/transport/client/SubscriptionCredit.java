@@ -20,7 +20,6 @@ public final class SubscriptionCredit
     {
     }
 
-    /** What a part of this length costs. */
     public static int costOf(final int partLength)
     {
         return FRAME_COST + partLength;

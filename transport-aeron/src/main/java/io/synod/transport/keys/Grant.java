@@ -38,7 +38,6 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]*");
     private static final Pattern TOPIC_LOG = Pattern.compile("(.+)/([0-9]+|groups)");
 
-    /** The logs that a grant applies to. */
     public enum Scope
     {
         ALL, DEFAULT, PREFIX, TOPIC

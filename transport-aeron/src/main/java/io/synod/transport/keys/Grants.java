@@ -154,7 +154,6 @@ public record Grants(List<Grant> list)
         return allow(Right.APPEND, log) || allow(Right.READ, log) || allow(Right.ADMINISTER, log) || haveGroupIn(log);
     }
 
-    /** Whether any grant is for named logs. */
     public boolean reachNamedLogs()
     {
         for (int i = 0; i < list.size(); i++)

@@ -22,7 +22,6 @@ import io.synod.protocol.ConfigException;
  */
 public final class SaslLogin
 {
-    /** The maximum length of a user name. */
     public static final int MAX_USER_LENGTH = 2 * Party.MAX_LENGTH;
 
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();

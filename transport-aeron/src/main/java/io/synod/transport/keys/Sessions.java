@@ -116,7 +116,6 @@ public final class Sessions
             .forEach(contact -> contact.session = null);
     }
 
-    /** Returns the current keys. */
     public synchronized Keys keys()
     {
         return keys;

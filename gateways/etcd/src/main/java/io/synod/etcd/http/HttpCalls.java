@@ -54,7 +54,6 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     private final Routes routes;
     private final String version;
     private final Supplier<CompletableFuture<String>> metrics;
-    /** The calls in flight. */
     private final Set<ClientCallStreamObserver<Message>> calls = ConcurrentHashMap.newKeySet();
     private final HealthChecks health;
     private final Set<String> origins;

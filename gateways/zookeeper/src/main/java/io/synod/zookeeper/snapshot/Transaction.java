@@ -26,7 +26,6 @@ final class Transaction
     private static final int CLOSE_SESSION = -11;
     private static final int ERROR = -1;
 
-    /** One operation of a {@code multi}. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Part(int type, byte[] body)
     {

@@ -78,7 +78,6 @@ public final class Cluster
         member.disk().release(false);
     }
 
-    /** The current members. */
     public List<Member> members()
     {
         return List.copyOf(members);

@@ -52,7 +52,6 @@ public final class Disk
         return data().resolve("logs").resolve(Integer.toString(logId));
     }
 
-    /** The bytes that are free now. */
     public long freeBytes()
     {
         return path.toFile().getUsableSpace();

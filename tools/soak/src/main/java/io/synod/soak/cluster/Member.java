@@ -55,7 +55,6 @@ public final class Member
         process = new JavaProcess("member " + id, home.resolve("member.log"));
     }
 
-    /** The member's id. */
     public int id()
     {
         return id;
@@ -170,7 +169,6 @@ public final class Member
         return names == null ? Set.of() : Set.of(names);
     }
 
-    /** Deletes the data directory. */
     public void loseData() throws IOException
     {
         disk.erase();

@@ -39,7 +39,6 @@ public final class Shell
         note(line);
     }
 
-    /** Adds text to the transcript. */
     public synchronized void note(final String text)
     {
         try

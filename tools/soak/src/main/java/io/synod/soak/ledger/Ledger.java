@@ -205,7 +205,6 @@ public final class Ledger
         return arrears;
     }
 
-    /** One line with the totals. */
     public synchronized String totals()
     {
         return count(entry -> entry.isAcknowledged) + " acknowledged, " +

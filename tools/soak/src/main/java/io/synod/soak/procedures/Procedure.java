@@ -9,7 +9,6 @@ import io.synod.soak.rig.Rig;
 /** What an operator does, or what happens to a machine. Add it to {@link #all}, and it meets every workload. */
 public interface Procedure
 {
-    /** All procedures. */
     static List<Procedure> all()
     {
         return List.of(new Upgrade(), new KillMember(), new KillAllMembers(), new PauseMember(), new KillClients(),

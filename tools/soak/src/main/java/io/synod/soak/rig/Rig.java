@@ -73,7 +73,6 @@ public final class Rig
         random = new Random(seed);
     }
 
-    /** Starts the cluster, the databases and the application. */
     public void start() throws Exception
     {
         databases.put("postgres", Postgres.launch());
@@ -107,7 +106,6 @@ public final class Rig
         databases.values().forEach(TestDatabase::close);
     }
 
-    /** The credentials of all clients. */
     public static List<Grant> grants()
     {
         return Stream.concat(Stream.of(Grant.CREATOR, Grant.AUDITOR),
@@ -185,7 +183,6 @@ public final class Rig
         return areMembersUpgraded;
     }
 
-    /** The application's process. */
     public ClientProcess clients()
     {
         return clients;
@@ -197,7 +194,6 @@ public final class Rig
         return cluster;
     }
 
-    /** The version under test. */
     public Installation tested()
     {
         return tested;
@@ -221,7 +217,6 @@ public final class Rig
         return shell;
     }
 
-    /** The account of all records. */
     public Ledger ledger()
     {
         return ledger;
@@ -268,7 +263,6 @@ public final class Rig
         losses++;
     }
 
-    /** The id of a named log. */
     public int idOf(final String log) throws IOException
     {
         return Pattern.compile("\"name\":\"" + Pattern.quote(log) + "\",\"id\":(\\d+)")
@@ -281,7 +275,6 @@ public final class Rig
         return losses;
     }
 
-    /** The leader of the main log. */
     public Member leader() throws Exception
     {
         final List<Member> found = new ArrayList<>();
@@ -295,7 +288,6 @@ public final class Rig
         return found.get(0);
     }
 
-    /** A random member. */
     public Member anyMember()
     {
         return cluster.members().get(random.nextInt(cluster.members().size()));

@@ -20,7 +20,6 @@ import io.synod.transactions.Transaction;
 /** Transfers between accounts in a partitioned store. Each leaves a receipt, from which the balances follow. */
 public final class Bank implements Workload
 {
-    /** The store's name. */
     public static final String STORE = "bank";
 
     static final Grant GRANT = new Grant(STORE, "--may append,read --logs " + STORE + "/");

@@ -15,7 +15,6 @@ import io.synod.store.Store;
 /** Puts keys into a store that is the state machine of a named log, and watches them. */
 public final class NamedStore implements Workload
 {
-    /** The name of its log. */
     public static final String LOG = "settings";
 
     private static final String WATCH = "settings-watch";

@@ -25,13 +25,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** A topic with one producer and two consumer groups. The processor, the sink and the XA consumer read it too. */
 public final class Orders implements Workload
 {
-    /** The topic's name. */
     public static final String TOPIC = "orders";
 
     /** The topic's initial number of partitions. */
     public static final int PARTITIONS = 3;
 
-    /** The command that creates the topic. */
     public static final String CREATE = "topic create " + TOPIC + " --partitions " + PARTITIONS;
 
     /** The groups that store their offsets in the topic. */
@@ -86,7 +84,6 @@ public final class Orders implements Workload
         }));
     }
 
-    /** The name of a partition's log. */
     public static String logOf(final int partition)
     {
         return TOPIC + "/" + partition;
@@ -97,7 +94,6 @@ public final class Orders implements Workload
         return Application.await(Topics.on(client.logs()).open(name));
     }
 
-    /** The values of all records of a topic. */
     static List<String> readAll(final SynodClient client, final String name) throws Exception
     {
         final Topic topic = open(client, name);

@@ -18,7 +18,6 @@ import java.util.List;
  */
 record Table(String database, String name)
 {
-    /** The name of this table in the ledger. */
     String consumer()
     {
         return name + "-in-" + database;

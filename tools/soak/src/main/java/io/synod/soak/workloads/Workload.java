@@ -10,7 +10,6 @@ import io.synod.node.SynodClient;
 /** One way to use Synod. Add it to {@link #all}, and it meets every procedure. */
 public interface Workload
 {
-    /** New instances of all workloads. */
     static List<Workload> all()
     {
         return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),

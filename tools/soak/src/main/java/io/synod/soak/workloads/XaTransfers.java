@@ -52,7 +52,6 @@ public final class XaTransfers implements Workload
         return false;
     }
 
-    /** Access to the databases. */
     public interface Rows
     {
         /** The number of committed rows in a table. */

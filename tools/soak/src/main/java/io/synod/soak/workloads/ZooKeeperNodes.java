@@ -28,7 +28,6 @@ final class ZooKeeperNodes implements Workload
     private static final String PREFIX = "soak_";
     private static final int SESSION_MS = 20_000;
 
-    /** What to do with a session. */
     private interface Use
     {
         void accept(ZooKeeper session, BlockingQueue<WatchedEvent> events) throws Exception;

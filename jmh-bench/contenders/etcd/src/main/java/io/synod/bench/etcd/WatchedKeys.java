@@ -69,7 +69,6 @@ final class WatchedKeys
         return last == null || last.isDone();
     }
 
-    /** Puts the next key. */
     CompletableFuture<Void> put(final ByteSequence value)
     {
         final CompletableFuture<Void> event = new CompletableFuture<>();
