@@ -192,6 +192,8 @@
                                     <excludes>
                                         <exclude>common/**</exclude>
                                         <exclude>kafka/**</exclude>
+                                        <!-- Protobuf and OpenTelemetry, for requests that are not served. -->
+                                        <exclude>org/apache/kafka/shaded/**</exclude>
                                         <exclude>**/*.proto</exclude>
                                         <exclude>LICENSE</exclude>
                                         <exclude>NOTICE</exclude>

@@ -18,7 +18,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -120,16 +119,18 @@ public final class OlderClient
                 producer.send(new ProducerRecord<>("orders", compression, compression.repeat(100))).get();
             }
         }
-        try (var consumer = new KafkaConsumer<>(common, new StringDeserializer(), new StringDeserializer()))
+        final Map<String, Object> settings = new HashMap<>(common);
+        settings.putAll(Map.of("group.id", "billing", "auto.offset.reset", "earliest"));
+        try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer()))
         {
-            consumer.assign(List.of(new TopicPartition("orders", 0)));
-            consumer.seekToBeginning(List.of());
+            consumer.subscribe(List.of("orders"));
             final List<String> values = new ArrayList<>();
             for (int i = 0; i < 90 && values.size() < compressions.size(); i++)
             {
                 consumer.poll(Duration.ofSeconds(1)).forEach(record -> values.add(record.value()));
             }
             check(values.equals(compressions.stream().map(each -> each.repeat(100)).toList()), "consumed " + values);
+            consumer.commitSync();
         }
     }
 
