@@ -74,6 +74,8 @@ public final class OlderClient
     {
         try (JarFile jar = new JarFile(path))
         {
+            check("io.synod.kafka".equals(jar.getManifest().getMainAttributes().getValue("Automatic-Module-Name")),
+                "the jar has lost its module name");
             jar.stream().filter(entry -> !entry.isDirectory()).map(entry -> entry.getName()).forEach(name -> check(
                 name.matches("io/synod/kafka/.*|META-INF/([A-Z].*|maven/io.synod/.*|services/io.synod.*)") &&
                 !name.endsWith("/KafkaConsumer.class"), "the jar should not have " + name));
