@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Some operations that no order explains, in the order of their calls. {@code operationCount} is that of the whole
- * history, and the states are those that the system may have been in before them.
+ * A set of operations that no sequential order explains, in the order of their calls. {@code operationCount} is the
+ * size of the whole history, and {@code states} are the possible states of the system before these operations.
  */
 record Contradiction<S, I, O>(List<Operation<I, O>> operations, int operationCount, List<S> states)
 {

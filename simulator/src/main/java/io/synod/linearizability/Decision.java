@@ -69,7 +69,10 @@ final class Decision<S, I, O>
         }
     }
 
-    /** Explains why there is no order: leaves out as many operations as it can while there is still none. */
+    /**
+     * Explains why there is no valid order: omits as many operations as possible while the history stays
+     * non-linearizable.
+     */
     Contradiction<S, I, O> contradiction()
     {
         final int from = completeLimit - complete.size() + 1;

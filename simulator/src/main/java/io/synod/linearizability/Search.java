@@ -17,7 +17,7 @@ import java.util.concurrent.CancellationException;
 final class Search<S, I, O>
 {
     private final Timeline<I, O> timeline;
-    /** Operations that need not have happened, and whose answers do not count. */
+    /** The operations that need not have taken effect, and whose responses are not checked. */
     private final BitSet ignored;
     private final StateGraph<S, I, O> graph;
     /** The slots of pending operations that eventually return. */
@@ -30,12 +30,12 @@ final class Search<S, I, O>
     private boolean isNarrowed;
 
     /**
-     * Begins at any event of the timeline of one key.
+     * Creates a search that starts at any event of one key's timeline.
      *
-     * @param ignored  operations of which only the times count.
-     * @param event    the first one to look at.
-     * @param from     the configurations before that event; null if it is the first of the history.
-     * @param maxSteps how many configurations may be looked at.
+     * @param ignored  the operations that need not have taken effect, and whose responses are not checked.
+     * @param event    the first event to process.
+     * @param from     the configurations before that event; null at the start of the history.
+     * @param maxSteps the maximum number of configurations to examine.
      */
     @SuppressWarnings("unchecked")
     Search(
@@ -88,9 +88,9 @@ final class Search<S, I, O>
     }
 
     /**
-     * Passes the next event, and keeps up to {@code maxWidth} configurations. If some had to go, the search can still
-     * find an order, but no longer tell that there is none. Returns false if no configuration is left: the frontier and
-     * the event then stay as they are.
+     * Processes the next event, and keeps up to {@code maxWidth} configurations. If some are dropped, the search can
+     * still find an order, but can no longer prove that there is none. Returns false if no configuration is left, in
+     * which case the frontier and the event are unchanged.
      */
     boolean advance(final int maxWidth)
     {
@@ -141,7 +141,7 @@ final class Search<S, I, O>
         }
     }
 
-    /** All configurations in which the operation of a slot has happened, or need not. */
+    /** Returns all reachable configurations in which the slot's operation is taken or free. */
     private Frontier<S> settle(final int slot)
     {
         final Frontier<S> settled = new Frontier<>();
@@ -193,8 +193,8 @@ final class Search<S, I, O>
     }
 
     /**
-     * Whether a free operation would let another one do what it cannot do now. If not, there is no point in letting it
-     * happen before that one.
+     * Whether applying a free operation would enable another operation to do something that it cannot do now. If not,
+     * the search need not apply the free operation first.
      */
     private boolean isNeeded(final Configuration<S> before, final int slot)
     {

@@ -14,7 +14,7 @@ final class StateGraph<S, I, O>
 
     private final SequentialModel<S, I, O> model;
     private final Timeline<I, O> timeline;
-    /** Operations whose answers do not count. */
+    /** The operations whose responses are not checked. */
     private final BitSet ignored;
     /** The operation in each slot, or -1. */
     private final int[] pending;
@@ -123,8 +123,8 @@ final class StateGraph<S, I, O>
     }
 
     /**
-     * The operations without an answer that change the state {@code after}, and may do something else in the state
-     * {@code before}: their bits, in one word of 64 slots.
+     * Returns one 64-bit word of a bit set of slots: the unanswered operations that change the state {@code after}, and
+     * may have a different effect in the state {@code before}.
      */
     long dependentEffects(final StateNode<S> before, final StateNode<S> after, final int word)
     {

@@ -5,7 +5,7 @@ package io.synod.linearizability;
 final class StateNode<S>
 {
     final S state;
-    /** For each slot the operation that was tried, plus 1. */
+    /** For each slot, the index of the operation whose effect is cached, plus 1. */
     private final int[] tried;
     private final boolean[] isRight;
     private final StateNode<S>[] nexts;
@@ -35,13 +35,13 @@ final class StateNode<S>
         nexts[slot] = next;
     }
 
-    /** Whether the operation could give the answer that its client got. Only after it was tried. */
+    /** Whether the operation could return the recorded response. Valid only after the operation was tried. */
     boolean isRight(final int slot)
     {
         return isRight[slot];
     }
 
-    /** The state that the operation leaves. Only after it was tried. */
+    /** The state after the operation. Valid only after the operation was tried. */
     StateNode<S> next(final int slot)
     {
         return nexts[slot];

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The calls and returns of a history in the order of time. Each operation has a slot, a small number that no other one
- * has between its call and its return.
+ * The calls and returns of a history, in time order. Each operation has a slot: a small number that no other operation
+ * uses between this operation's call and its return.
  */
 final class Timeline<I, O>
 {
@@ -32,7 +32,10 @@ final class Timeline<I, O>
         twins = findTwins();
     }
 
-    /** At the same time calls come before returns: operations that only touch may have happened in either order. */
+    /**
+     * Sorts the events by time. With equal timestamps, calls come before returns, so that such operations count as
+     * concurrent.
+     */
     private static <I, O> int[] eventsOf(final List<Operation<I, O>> operations)
     {
         final List<Integer> events = new ArrayList<>(2 * operations.size());

@@ -53,7 +53,7 @@ final class CutLinks
         return pairs.getByteVolatile(one * PARTIES + other) != 0;
     }
 
-    /** Whether a member could lead, as far as links tell: it reaches more than half of all, itself included. */
+    /** Whether a member's links allow it to lead: it reaches more than half of the members, including itself. */
     boolean reachesMajority(final int memberId, final int size)
     {
         int reached = 0;

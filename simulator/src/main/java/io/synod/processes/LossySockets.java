@@ -38,7 +38,7 @@ import io.synod.transport.aeron.SendEndpoint;
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
-    /** All streams from members have these ids, and none from a client: see docs/internals/wire.md. */
+    /** Streams from members use these ids, and streams from clients never do: see docs/internals/wire.md. */
     private static final int HEARTBEATS_STREAM_ID = 0;
     private static final int PEERS_STREAM_ID = 1;
 
@@ -130,7 +130,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
     private static final class Receiver extends ReceiveEndpoint
     {
         private final LossySockets sockets;
-        /** All messages about a stream have its id in the same place. */
+        /** All message types have the stream id at the same offset, so this flyweight can read it from any of them. */
         private final StatusMessageFlyweight message = new StatusMessageFlyweight();
 
         private Receiver(

@@ -15,7 +15,7 @@ import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** The main class of a member's process. It ends when the process that has started it closes its input, or dies. */
+/** The main class of a member's process. It exits when the parent process closes its standard input, or dies. */
 final class MemberMain
 {
     /** The name of the file with the options and the {@link MachineFactory}, which all members share. */

@@ -227,14 +227,14 @@ public final class ProcessCluster implements AutoCloseable
         });
     }
 
-    /** A leader that has lost the majority does not know that at once, so it does not count. */
+    /** Ignores a leader that cannot reach a majority, because such a leader steps down only after a delay. */
     private int leader()
     {
         return launcher.leader(id -> counter(id, "role") == Role.LEADER.ordinal() && links.reachesMajority(id, size()) ?
             counter(id, "leaderBallot") : Ballot.NONE);
     }
 
-    /** Reads a counter of a member's current process. Returns 0 if the file was left by an earlier one. */
+    /** Reads a counter of a member's current process. Returns 0 if the counters file belongs to an earlier process. */
     private long counter(final int memberId, final String name)
     {
         try

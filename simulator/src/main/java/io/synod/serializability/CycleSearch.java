@@ -103,7 +103,7 @@ final class CycleSearch
             cycle.stream().mapToInt(edge -> edge.from).toArray());
     }
 
-    /** The edges of some types. */
+    /** The part of the graph that has only edges of certain types. */
     private final class Subgraph
     {
         private final int mask;
@@ -120,7 +120,10 @@ final class CycleSearch
             return edge.isIn(mask) && component[edge.from] == component[edge.to];
         }
 
-        /** Searches breadth first for a way back. The cycle omits the edges that leave moments. */
+        /**
+         * Searches breadth first for a path back to the edge's source. The cycle omits edges that start at moment
+         * nodes.
+         */
         List<Edge> close(final Edge first)
         {
             final Deque<Integer> queue = new ArrayDeque<>(List.of(first.to));

@@ -47,7 +47,10 @@ final class Inference
             .toList();
     }
 
-    /** Links transactions through a chain of the moments at which they ended, which needs only three edges for each. */
+    /**
+     * Adds the real-time order. Transactions are linked through a chain of their end times, which needs only three
+     * edges per transaction.
+     */
     void addRealTime()
     {
         final List<Integer> byEnd =

@@ -142,7 +142,10 @@ final class OrderSearch
         return blocked.clone();
     }
 
-    /** Writes that are never read block no other, so if no order starts with such a node, there is none at all. */
+    /**
+     * Whether none of the node's writes is ever read. Such a node blocks no other, so if no order continues with it, no
+     * order exists.
+     */
     private boolean isHarmless(final int node)
     {
         return writes.get(node).stream().allMatch(write -> write.readers == 0);

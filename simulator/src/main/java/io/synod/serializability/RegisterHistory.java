@@ -48,7 +48,7 @@ final class RegisterHistory extends KeyHistory
         }
     }
 
-    /** Whichever version is the later one, the reader has both seen and missed its writer. */
+    /** Reports a transaction that reads two versions: it has both seen and missed the writer of the later one. */
     private void checkRepeated(final int reader, final Version found)
     {
         final Version first = firstReads.computeIfAbsent(reader, absent -> found);
@@ -59,7 +59,10 @@ final class RegisterHistory extends KeyHistory
         }
     }
 
-    /** Reads of any other version show as a cycle, or are anomalies of their own. */
+    /**
+     * Whether the version is another transaction's final write. Repeated reads of other versions are found as cycles,
+     * or as separate anomalies.
+     */
     private boolean isOfAnother(final Version version, final int reader)
     {
         return version != initial && version.writer != reader && !version.isIntermediate;
@@ -104,7 +107,7 @@ final class RegisterHistory extends KeyHistory
             {
                 latestStart = Math.max(latestStart, byEnd.get(endedCount++).start());
             }
-            // A version that ended before latestStart precedes this one through another.
+            // A version that ended before latestStart is already ordered before this one, through another version.
             for (int i = endedCount - 1; i >= 0 && byEnd.get(i).end() >= latestStart; i--)
             {
                 for (final int reader : byEnd.get(i).version().readers)

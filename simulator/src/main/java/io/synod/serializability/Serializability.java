@@ -31,7 +31,7 @@ import java.util.List;
  */
 public final class Serializability
 {
-    /** Bound the search for a serial order to less than a second, plus a share for each transaction. */
+    /** These limit the search for a serial order to less than a second, plus some time for each transaction. */
     private static final long SEARCH_STEPS = 250_000;
     private static final long SEARCH_STEPS_PER_TRANSACTION = 50;
     private static final int WITHOUT_REAL_TIME =

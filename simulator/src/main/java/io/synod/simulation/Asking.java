@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** A query that is put to a state machine, and whether the machine wants to answer it later. */
+/** Wraps a query to a state machine, and records whether the machine asks to defer its answer. */
 final class Asking implements ReplicatedStateMachine.Query
 {
     /** Whether the state machine asked to defer its answer, and whether that was granted. */

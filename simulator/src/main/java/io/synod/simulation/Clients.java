@@ -25,8 +25,8 @@ final class Clients
         /** Null for a command. */
         private final Consistency consistency;
         /**
-         * The last sequence that any client knew when this was sent. For a query, it is the last one that any member
-         * knew to be decided. That is stricter than clients could observe, and finds bugs sooner.
+         * The highest sequence known to any client when this request was sent. For a query, it is the highest sequence
+         * that any member knew to be decided, which is stricter than clients could observe and finds bugs sooner.
          */
         private long knownBefore;
         private long sequence;
@@ -67,7 +67,7 @@ final class Clients
         }
     }
 
-    /** What a machine has answered to a query. */
+    /** A state machine's answer to a query. */
     private record Answered(ByteBuffer query, long sequence, ByteBuffer answer)
     {
     }
@@ -75,9 +75,9 @@ final class Clients
     private final Workload workload;
     private final Map<Name, Asked> asked = new HashMap<>();
     private final Map<Long, Session> sessions = new HashMap<>();
-    /** The order of the log. */
+    /** The names of the commands, in log order. */
     private final List<Name> order = new ArrayList<>();
-    /** The session of each command in the order. */
+    /** The session of each command in {@link #order}. */
     private final List<Session> sessionOf = new ArrayList<>();
     private final List<ByteBuffer> answers = new ArrayList<>();
     private final Set<Name> inOrder = new HashSet<>();
@@ -101,7 +101,7 @@ final class Clients
         refusals.add(refusal);
     }
 
-    /** Adds the next command of the log to the order, and returns its name. */
+    /** Appends the next command of the log to {@link #order}, and returns its name. */
     Name place(final Event command)
     {
         final Session session = sessions.get(command.sessionId());
@@ -117,13 +117,13 @@ final class Clients
         return name;
     }
 
-    /** The machine's answer to the last command that was placed. */
+    /** Records the state machine's answer to the command that was last passed to {@link #place}. */
     void onApplied(final ByteBuffer answer)
     {
         answers.add(answer == null ? ByteBuffer.allocate(0) : answer);
     }
 
-    /** Whose command has a sequence; null if none is known to have it. */
+    /** Returns the name of the command at a sequence; null if no such command is known yet. */
     Name at(final long sequence)
     {
         if (sequence > order.size())
@@ -223,7 +223,7 @@ final class Clients
             "an acknowledged command is not at its acknowledged sequence", name));
     }
 
-    /** As in "command 3 of client 1 (...)". */
+    /** Describes a request for a failure report, as in "command 3 of client 1 (...)". */
     String describe(final Name name)
     {
         return (asked.get(name).isQuery() ? "query " : "command ") + name.number() + " of " +

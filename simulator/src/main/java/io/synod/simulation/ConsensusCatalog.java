@@ -24,15 +24,15 @@ import io.synod.simulator.WholeNodes;
 /** The production catalog, on {@link WholeNodes}. */
 final class ConsensusCatalog extends SimulatedCatalog
 {
-    /** For the replicas of other logs, and for the sessions of crashed processes until they expire. */
+    /** Extra client capacity, for the replicas of other logs and for the unexpired sessions of crashed processes. */
     private static final int SPARE_CLIENTS = 256;
 
     final WholeNodes nodes;
-    /** By id, including those that were dropped. */
+    /** All logs by id, including dropped ones. */
     private final Map<Integer, ConsensusLog> logs = new TreeMap<>();
     private final ConsensusLog own;
 
-    /** There are at least {@code replicas} nodes. */
+    /** Creates a cluster of at least {@code replicas} nodes. */
     ConsensusCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds, final int replicas)
     {
         super(world, kinds);

@@ -136,7 +136,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
         catalog.nodes.faults().stopLog(info.id(), durationNs);
     }
 
-    /** One life of a replica. */
+    /** The context of a replica, from one start to the next crash. */
     private final class Context extends ReplicaContext
     {
         private Context(final int memberId)

@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 
-/** A number of clients whose requests all come from one source. */
+/** A group of clients whose requests all come from one generator. */
 record Crowd(int count, Function<? super Random, byte[]> source)
 {
     private static final int MAX_CLIENTS = 1000;

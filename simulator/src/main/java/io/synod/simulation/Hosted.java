@@ -27,7 +27,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     /** How many commands and timers have been applied. */
     private int index;
     private int restoredAt;
-    /** A machine that copies on write may expect to write one snapshot at a time. */
+    /** Whether a snapshot is being written. A copy-on-write machine may assume that only one is written at a time. */
     private boolean isWriting;
 
     Hosted(final int memberId, final M machine, final Judge<M> judge)

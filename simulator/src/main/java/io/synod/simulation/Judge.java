@@ -75,7 +75,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return reference;
     }
 
-    // Members.
+    // The following methods observe the members.
 
     @Override
     public ReplicatedStateMachine newMachine(final int memberId)
@@ -229,7 +229,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         tell(() -> Faults.describe(fault));
     }
 
-    // Clients.
+    // The following methods observe the clients.
 
     @Override
     public void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
@@ -289,7 +289,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return clients.lastKnown();
     }
 
-    // Programs.
+    // The following methods run the programs.
 
     @Override
     public CompletableFuture<?> startProgram(final int client, final SimProcess process) throws Exception

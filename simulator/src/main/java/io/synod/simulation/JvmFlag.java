@@ -3,7 +3,7 @@ package io.synod.simulation;
 
 import org.agrona.DirectBuffer;
 
-/** The flag that Agrona's buffers need. Without it the first one fails with an error that does not name it. */
+/** Checks the JVM flag that Agrona's buffers need. Without it, the first buffer fails with an obscure error. */
 final class JvmFlag
 {
     private static final String PACKAGE = "jdk.internal.misc";

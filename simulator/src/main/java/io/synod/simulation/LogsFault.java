@@ -13,7 +13,10 @@ enum LogsFault
         return compareTo(PROGRAM_CRASH) >= 0;
     }
 
-    /** With consensus, a replica installs a snapshot whenever it needs one. */
+    /**
+     * Excludes explicit snapshot installs from runs with consensus, whose replicas install snapshots as needed. Runs
+     * without consensus have no network, sessions or membership changes.
+     */
     boolean isPossible(final boolean hasConsensus)
     {
         return hasConsensus ? this != SNAPSHOT_INSTALL : compareTo(NETWORK_PARTITION) < 0 || strikesProgram();

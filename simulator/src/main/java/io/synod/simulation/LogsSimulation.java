@@ -49,7 +49,10 @@ import io.synod.protocol.InvariantViolation;
 public final class LogsSimulation
 {
     private static final int MAX_PROGRAMS = 1_000;
-    /** Journals are small, so that they are truncated. A run that meets a longer command starts again. */
+    /**
+     * The initial limit on the command length. It is low, so that journals are small and get truncated. A run restarts
+     * with a higher limit if a program sends a longer command.
+     */
     private static final int FIRST_LONGEST = 4 << 10;
 
     private final Map<String, MachineKind> kinds = new HashMap<>();
@@ -77,8 +80,8 @@ public final class LogsSimulation
      * Adds a log that exists from the start. Programs can create others.
      *
      * @param name    the log's name.
-     * @param options of which the state machine, the replicas, the properties and the retention in bytes matter here.
-     *                Without that retention, a log with a state machine is truncated as early as possible.
+     * @param options the simulation uses only the state machine, the replicas, the properties and the retention in
+     *                bytes. Without that retention, a log with a state machine is truncated as early as possible.
      * @return this.
      */
     public LogsSimulation log(final String name, final LogOptions options)
@@ -176,7 +179,7 @@ public final class LogsSimulation
     }
 
     /**
-     * Reports the faults, and what programs {@linkplain LogsHost#tell tell}.
+     * Reports the faults, and the lines that programs write with {@link LogsHost#tell}.
      *
      * @param newLines receives each line.
      * @return this.

@@ -14,7 +14,7 @@ import java.util.Objects;
  */
 record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffer snapshot)
 {
-    /** Says what is different, in two lines; null if nothing is. */
+    /** Describes the first difference in two lines; returns null if the outcomes are equal. */
     String differenceFrom(final Outcome other, final String mine, final String others)
     {
         if (!Objects.equals(answer, other.answer))
@@ -28,7 +28,7 @@ record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffe
         return stateDifferenceFrom(other, mine, others);
     }
 
-    /** As above, without answer and timers. */
+    /** Like {@link #differenceFrom}, but compares only digests and snapshots. */
     String stateDifferenceFrom(final Outcome other, final String mine, final String others)
     {
         if (digest != other.digest)

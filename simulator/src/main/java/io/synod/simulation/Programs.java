@@ -41,7 +41,7 @@ final class Programs
         restorePhase = phase;
     }
 
-    /** Starts a program, or starts it again. Programs are numbered from 1. {@code lines} gets what it tells. */
+    /** Starts or restarts a program. Programs are numbered from 1. {@code lines} receives the program's trace lines. */
     CompletableFuture<?> start(final int number, final SimProcess process, final Consumer<String> lines)
         throws Exception
     {

@@ -48,7 +48,6 @@ final class Reference<M extends ReplicatedStateMachine>
         start = first.state(true);
     }
 
-    /** Number of commands and timers so far. */
     int size()
     {
         return outcomes.size();
@@ -78,7 +77,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return index == 0 ? start : outcomes.get(index - 1);
     }
 
-    /** The next command or timer. */
+    /** Applies the next command or timer to the reference instances, and records its outcome. */
     void add(final Event event)
     {
         final boolean withSnapshot = snapshotBytes <= (long)BYTES_LOOKED_AT * (events.size() + 1);
@@ -104,8 +103,8 @@ final class Reference<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Compares how a member's machine reacted to a query, after {@code index} commands and timers, with what others did
-     * in the same state. The text is a copy of the query.
+     * Checks that a member's machine reacted to a query as other instances did in the same state, after {@code index}
+     * commands and timers. {@code text} is a copy of the query.
      */
     void check(
         final int index, final ReplicatedStateMachine.Query query, final ByteBuffer text, final Reaction reaction)
@@ -124,7 +123,7 @@ final class Reference<M extends ReplicatedStateMachine>
         }
     }
 
-    /** After a query: an instance must have the state that it had before. */
+    /** Checks that a query has not changed an instance's state. */
     void checkUnchanged(final int index, final Subject<M> subject)
     {
         final Outcome before = state(index);

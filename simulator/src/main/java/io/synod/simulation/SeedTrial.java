@@ -60,7 +60,9 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             seed, settings, longest, asked.commands(), asked.queries(), asked.programs().size());
     }
 
-    /** Runs the seed, and returns whether it fails. If it does not, {@code lines} gets its steps, unless null. */
+    /**
+     * Runs the seed, and returns whether it fails. If it passes, {@code lines} receives the trace, unless it is null.
+     */
     boolean fails(final Consumer<String> lines)
     {
         final List<String> story = new ArrayList<>();
@@ -73,8 +75,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Runs with the faults and commands that are kept, and returns the failure; null if there is none. The steps are
-     * added to the story, unless that is null.
+     * Runs with only the faults and commands that {@code isKept} selects. Returns the failure, or null. Adds the trace
+     * to {@code story}, unless that is null.
      */
     Failure run(final IntPredicate isKept, final List<String> story)
     {
@@ -138,7 +140,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             .map(fault -> fault.kind().name()).toList();
     }
 
-    /** What the first run has failed with. */
+    /** The failure message of the first run. */
     String failure()
     {
         return failure.getMessage();

@@ -13,7 +13,7 @@ import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** The logs of a run, by name, with consensus or without. */
+/** The logs of a run, by name. Subclasses simulate them with or without consensus. */
 abstract class SimulatedCatalog
 {
     final VirtualWorld world;

@@ -10,7 +10,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** A log of a {@link LogsSimulation}, with consensus or without. */
+/** A log of a {@link LogsSimulation}. Subclasses simulate it with or without consensus. */
 abstract class SimulatedLog
 {
     /** One process's connection to the log. */

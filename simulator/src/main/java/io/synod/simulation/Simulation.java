@@ -355,7 +355,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
         return new TreeMap<>(faults);
     }
 
-    /** The default of the interface refuses every query, and whoever tests a machine wants to know. */
+    /** Fails early if the machine does not override {@code onQuery}, because the default method refuses every query. */
     private static void checkAnswers(final Class<?> type)
     {
         final boolean isAnswering = Arrays.stream(type.getMethods()).anyMatch(method ->

@@ -30,7 +30,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         machine.onStart(this);
     }
 
-    /** Applies a command or timer. The reply gets the answer too, unless it is null. */
+    /** Applies a command or timer. Also forwards the answer to {@code reply}, unless that is null. */
     Outcome apply(final Event event, final ReplicatedStateMachine.Reply reply, final boolean withSnapshot)
     {
         changedTimers = new TreeMap<>();
@@ -72,11 +72,10 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         }
         catch (final RuntimeException ex)
         {
-            // The command is not short.
+            // An exception means that the command is not short.
         }
     }
 
-    /** The observable state now. */
     Outcome state(final boolean withSnapshot)
     {
         return new Outcome(null, Map.of(), machine.digest(), withSnapshot ? snapshot() : null);
@@ -107,7 +106,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         return ByteBuffer.wrap(bytes);
     }
 
-    /** What the machine would write now; null if it takes no snapshots. */
+    /** Returns the machine's current snapshot; null if it takes no snapshots. */
     ByteBuffer snapshot()
     {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -126,7 +125,6 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         return ByteBuffer.wrap(out.toByteArray());
     }
 
-    /** Replaces the state. */
     void restore(final ByteBuffer snapshot)
     {
         final byte[] bytes = new byte[snapshot.limit()];

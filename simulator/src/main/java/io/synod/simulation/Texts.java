@@ -16,7 +16,7 @@ final class Texts
     {
     }
 
-    /** Text as text, anything else in hexadecimal. */
+    /** Formats bytes as text if they are printable, and otherwise in hexadecimal. */
     static String ofBytes(final byte[] bytes)
     {
         return ofBytes(ByteBuffer.wrap(bytes), 0);

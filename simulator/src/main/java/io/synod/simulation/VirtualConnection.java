@@ -67,7 +67,7 @@ final class VirtualConnection implements OrderedLog
         else
         {
             arrivalNs = Math.max(arrivalNs, world.nowNs() + world.delayNs());
-            // A query that is lost is repeated later, and then overtaken.
+            // A lost query is resent later, so later requests overtake it.
             final boolean isRepeated = consistency != null && world.isFaulty() && world.random.nextInt(30) == 0;
             inlet.receiveAfter(arrivalNs - world.nowNs() + (isRepeated ? world.between(0, 100 * VirtualWorld.MS) : 0),
                 request[0]);

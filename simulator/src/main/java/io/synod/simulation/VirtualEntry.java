@@ -11,7 +11,7 @@ final class VirtualEntry
     /** Null if the entry only advances time, or marks a restore. */
     final VirtualRequest command;
     final long sessionId;
-    /** Of this command, or of the last one before this entry. */
+    /** The sequence of this command, or of the last command before this entry. */
     final long sequence;
     final long timeNs;
     final boolean isRestore;

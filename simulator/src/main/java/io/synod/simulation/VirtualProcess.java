@@ -19,7 +19,10 @@ import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.simulator.SimExecutor;
 
-/** One life of a program or a replica: its tasks and its connections to the logs, which pause and die together. */
+/**
+ * A program or a replica from one start to the next crash. Its tasks and its connections to the logs pause and die
+ * together.
+ */
 final class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {
     final SimExecutor executor = new SimExecutor(this);

@@ -16,7 +16,10 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** One life of a replica of a {@link VirtualLog}: it applies entries, fires timers, serves queries, and snapshots. */
+/**
+ * A replica of a {@link VirtualLog}, from one start to the next crash. It applies entries, fires timers, serves
+ * queries, and takes snapshots.
+ */
 final class VirtualReplica extends ReplicaContext implements ReplicatedStateMachine.Timers
 {
     private static final int SNAPSHOT_INTERVAL = 97;
@@ -50,7 +53,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         onDecided(log.entries.size());
     }
 
-    /** As a replica does that restarts, or lags behind the start of the log. */
+    /** Installs the latest snapshot, as a replica does that restarts or lags behind the start of the log. */
     void installImage()
     {
         if (log.image != null && log.image.index() >= applied)
@@ -222,7 +225,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         isLeader = newIsLeader;
     }
 
-    /** Returns the queries that it has not answered. */
+    /** Stops the replica, and returns its unanswered queries. */
     List<VirtualRequest> close()
     {
         process.kill();

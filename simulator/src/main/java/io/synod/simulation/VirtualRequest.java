@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import io.synod.Consistency;
 import io.synod.simulator.LogClient;
 
-/** A command or query on its way. It gets one response, however many replicas apply it. */
+/** A command or query in flight. It gets one response, however many replicas apply it. */
 final class VirtualRequest implements LogClient.Request
 {
     final byte[] bytes;

@@ -15,9 +15,9 @@ final class VirtualWorld
     static final long MS = 1_000_000L;
 
     /**
-     * What holds for a whole run.
+     * The settings of a whole run.
      *
-     * @param longest the length of the longest command that logs with consensus take; 0 if logs have no consensus.
+     * @param longest the maximum command length in logs with consensus; 0 if logs have no consensus.
      */
     record Settings(boolean hasFaults, int programs, int longest)
     {
@@ -28,14 +28,14 @@ final class VirtualWorld
     final Random random;
     private final Consumer<String> lines;
     private final Consumer<String> faults;
-    /** One in so many delays is long. */
+    /** One in {@code slowOdds} delays is long. */
     private final int slowOdds;
     private long faultsUntilNs;
     private Throwable failure;
 
     VirtualWorld(final long seed, final Settings settings, final Consumer<String> lines, final Consumer<String> faults)
     {
-        // The first numbers of neighboring seeds would be alike.
+        // Scramble the seed, because consecutive seeds would produce similar first numbers.
         random = new Random(new Random(seed).nextLong() ^ seed * 0x9e3779b97f4a7c15L);
         this.settings = settings;
         this.lines = lines;

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import io.synod.Subscription;
 
 /**
- * Lets a subscription's handler wait for a query of its own log, as the reader of an appender's target does. A wait
- * throws in a simulation. So the poll ends there, and when the result has arrived, a later poll delivers the command
- * again, and the same query returns that result.
+ * Lets a subscription's handler wait for a query of its own log, as the reader of an appender's target does. Blocking
+ * throws in a simulation, which ends the poll. Once the result has arrived, a later poll delivers the command again,
+ * and the repeated query returns that result.
  */
 final class WaitingSubscription implements Subscription
 {

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * What all clients do in a run. Clients are numbered in this order: those that submit commands, those that send
- * queries, those that run a program of the user. {@code text} describes a command for people.
+ * The requests of all clients in a run. Clients are numbered in this order: those that submit commands, those that send
+ * queries, and those that run a user's program. {@code text} formats a command for failure reports.
  */
 record Workload(
     List<List<byte[]>> commands,
@@ -50,7 +50,7 @@ record Workload(
         return kept;
     }
 
-    /** The number of something that was drawn, as {@link #keep} counts. */
+    /** The number of a command or query, as {@link #keep} counts it. */
     int indexOf(final Name name)
     {
         return Stream.of(commands, queries).flatMap(List::stream).limit(name.client() - 1L).mapToInt(List::size)
@@ -63,7 +63,7 @@ record Workload(
         return client - commands.size() - queries.size();
     }
 
-    /** As in "client 1" and "program 1". */
+    /** Names a client for a failure report, as in "client 1" or "program 1". */
     String who(final int client)
     {
         final int program = programOf(client);

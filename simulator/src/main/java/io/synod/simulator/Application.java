@@ -34,7 +34,7 @@ public interface Application extends ClientListener, MachineSource
     long lastKnown();
 
     /**
-     * A process starts the user's program. The client is the same after each start.
+     * Starts the user's program in a process. The client id stays the same across restarts.
      *
      * @throws Exception if the program throws it.
      */
@@ -46,6 +46,6 @@ public interface Application extends ClientListener, MachineSource
     /** A program has failed. Must not throw, because the program could catch the exception. */
     void onProgramFailed(int client, Throwable thrown);
 
-    /** A program should have ended, and has not. */
+    /** Reports a program that should have finished, but has not. */
     void onProgramEndless(int client, String state);
 }

@@ -22,21 +22,27 @@ import io.synod.simulator.check.ChosenLog;
 import io.synod.transport.PeerAdapter;
 
 /**
- * Accounts for the bytes that {@link SimPipes} carry to one member, for the bound B4. The member needs one copy of each
- * chosen entry. Each further copy counts against the bound, unless one of the protocol's rules explains that very copy
- * ({@code docs/internals/protocol-timers.md}).
+ * Counts the bytes that {@link SimPipes} carry to one member, for the bound B4. The member needs one copy of each
+ * chosen entry. Each further copy counts against the bound, unless a rule of the protocol accounts for that specific
+ * copy ({@code docs/internals/protocol-timers.md}).
  */
 final class ByteLedger
 {
     private static final int BLOCK = FrameHeaderDecoder.ENCODED_LENGTH;
     private static final int VERSION = FrameHeaderDecoder.SCHEMA_VERSION;
 
-    /** How an entry is sent during one life of the member: a ballot's stream, or a fetch if {@link Ballot#NONE}. */
+    /**
+     * How an entry reaches the member between two of its restarts: in a ballot's stream of accepts, or by a fetch if
+     * the ballot is {@link Ballot#NONE}. {@code life} changes each time that the member starts or crashes.
+     */
     private record Channel(int life, long ballot)
     {
     }
 
-    /** The first frame of an entry in a channel. The top ballot is the highest that had a stream at that time. */
+    /**
+     * The first frame that carries an entry in a channel. {@code topBallot} is the highest ballot of any accept until
+     * then.
+     */
     record Copy(
         int from, Channel channel, long slot, long origin, long topBallot, int length, long sentNs, long arrivesNs)
     {
@@ -47,7 +53,7 @@ final class ByteLedger
     }
 
     private final int windowSlots;
-    /** By slot, in the order in which they were sent. */
+    /** The copies of each slot, in the order in which they were sent. */
     private final Map<Long, List<Copy>> copies = new HashMap<>();
     /** When the member first asked for each slot. */
     private final Map<Long, Long> askedNs = new HashMap<>();
@@ -65,7 +71,9 @@ final class ByteLedger
         this.windowSlots = windowSlots;
     }
 
-    /** A frame enters a stream to the member. Returns null unless it is the first copy of an entry in its channel. */
+    /**
+     * Counts a frame that is sent to the member. Returns null unless it is the first copy of an entry in its channel.
+     */
     Copy onFrame(final int from, final DirectBuffer frame, final long topBallot, final long nowNs, final long arrivesNs)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
@@ -104,13 +112,15 @@ final class ByteLedger
         return copy;
     }
 
-    /** Whether the heartbeat that announces a fill was queued in the stream, when the member gave up on it. */
+    /**
+     * Whether the heartbeat that announces a fill was still queued in the stream when the member repeated its fetch.
+     */
     private boolean isUnannounced(final Copy fill)
     {
         return fill.sentNs >= uninformedSinceNs.getOrDefault(fill.from, Long.MAX_VALUE);
     }
 
-    /** A heartbeat has come out of a peer's stream. */
+    /** Records that a heartbeat from a peer's stream was delivered. */
     void onHeartbeat(final int from)
     {
         queuedHeartbeats.get(from).poll();
@@ -128,7 +138,7 @@ final class ByteLedger
         LongStream.range(fetch.fromSlot(), fetch.slotLimit()).forEach(slot -> askedNs.putIfAbsent(slot, nowNs));
     }
 
-    /** The member cannot use a copy, and must get the entry again. */
+    /** Stops counting a copy that the member cannot use, so that the entry may be sent again. */
     void forget(final Copy copy)
     {
         bytes -= copies.get(copy.slot).remove(copy) ? copy.length : 0;
@@ -142,7 +152,7 @@ final class ByteLedger
             .toList().forEach(this::forget);
     }
 
-    /** This member has started or died. */
+    /** Records that this member has started or crashed. */
     void onLife()
     {
         life++;
@@ -150,7 +160,7 @@ final class ByteLedger
         queuedHeartbeats.values().forEach(Queue::clear);
     }
 
-    /** The member restarts, and knows this many slots to be decided. */
+    /** Records how many slots the member knows to be decided when it restarts. */
     void onRestart(final long decidedThrough)
     {
         decidedAtRestart = decidedThrough;
@@ -161,13 +171,13 @@ final class ByteLedger
         hadHole = true;
     }
 
-    /** The bytes of the entries that one channel has carried more than once, which only a timeout causes. */
+    /** The bytes of the entries that one channel has carried more than once. Only a timeout causes such repeats. */
     long repeatedBytes()
     {
         return repeatedBytes;
     }
 
-    /** The bytes of all other frames but heartbeats, without the copies that the protocol explains. */
+    /** The bytes of all frames except heartbeats, repeats, and the copies that the protocol accounts for. */
     long unexplainedBytes(final ChosenLog chosen, final long topBallot)
     {
         long explained = 0;
@@ -195,7 +205,7 @@ final class ByteLedger
         {
             return true;
         }
-        // One is a fill and the other an accept, or the later one is of a deposed leader.
+        // One copy is a fill and the other an accept, or the later copy comes from a deposed leader.
         final Copy accept = copy.isFill() ? later : copy;
         return hadHole || life > 0 && accept.arrivesNs > askedNs.getOrDefault(copy.slot, Long.MAX_VALUE);
     }

@@ -68,7 +68,7 @@ final class CatalogChecker
         truth.group = group;
     }
 
-    /** A survivor continues a log. Returns false if it acts on an order that a later one has replaced. */
+    /** Records that a survivor continues a log. Returns false if a later recovery has superseded this one. */
     boolean onContinued(final int id, final SimCluster formation, final Group group)
     {
         final Truth truth = truthOf(id);
@@ -118,7 +118,7 @@ final class CatalogChecker
         truth.acknowledged = Math.max(truth.acknowledged, sequence);
     }
 
-    /** A client asks to drop the log that has this name now. */
+    /** Records that a client asks to drop the log that currently has this name. */
     void onDropping(final String name)
     {
         entries.values().stream().filter(entry -> entry.name().equals(name))
@@ -182,7 +182,7 @@ final class CatalogChecker
             "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
     }
 
-    /** An agent orders a change of the membership that has this epoch. */
+    /** Checks that an agent changes only a membership whose epoch the catalog has recorded. */
     void onOrder(final int id, final int epoch)
     {
         final CatalogEntry entry = entries.get(id);

@@ -41,7 +41,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private NodeReadiness readiness;
     private LogClient client;
     private CatalogMachine machine;
-    /** Stops the node for good, and loses its disk. */
+    /** The ids of the logs that were in use when the node last started. The node must not found any of them. */
     private List<Integer> formedAtStart = List.of();
     private boolean isInUse;
     private boolean isCatalogChanged;
@@ -69,7 +69,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
             isInUse = true;
             directories.put(WholeNodes.MAIN_LOG, new CatalogReplica(whole, id, WholeNodes.MAIN_LOG));
             directories.get(WholeNodes.MAIN_LOG).open(null, founders);
-            // The nodes get the option for named logs one after another.
+            // Named logs are enabled on the nodes at different times.
             stall(true, founders == MemberSet.EMPTY ? 0 : whole.random.exponential(WholeNodes.SECOND_NS / 5));
             node.start();
         }
@@ -113,7 +113,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         }
     }
 
-    /** Gives no CPU to the agent, or else to the catalog's state machine. */
+    /** Stalls the agent if {@code isAgent} is set, and otherwise the catalog's state machine. */
     void stall(final boolean isAgent, final long durationNs)
     {
         agentStallNs = isAgent ? whole.events.nowNs() + durationNs : agentStallNs;
@@ -218,7 +218,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         final CatalogReplica own = directories.get(Catalog.ID);
         if (nowNs >= applierStallNs && own != null && own.isRunning())
         {
-            // Only a few entries at a time, so that the agent sees the states of a replay.
+            // Apply only a few entries at a time, so that the agent sees the intermediate states of a replay.
             applyLimit = own.appliedThrough() + whole.random.pick(1, 3, 100);
         }
         if (nowNs >= dueNs && nowNs >= agentStallNs)

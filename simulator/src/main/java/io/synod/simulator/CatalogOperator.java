@@ -68,7 +68,7 @@ final class CatalogOperator
         }
     }
 
-    /** Restarts a node with an empty disk, whatever that does to the logs. */
+    /** Restarts a node with an empty disk, even if that destroys logs. */
     void replace(final CatalogNode node)
     {
         node.erase();
@@ -76,7 +76,7 @@ final class CatalogOperator
         admit(node);
     }
 
-    /** Faults at random times would seldom hit the few milliseconds in which a replica starts. */
+    /** Sometimes injects a fault just as a replica starts. Random faults would seldom hit those few milliseconds. */
     void onOpened(final CatalogNode node)
     {
         if (isHarsh(0.05))
@@ -231,13 +231,13 @@ final class CatalogOperator
         whole.events.after(STEP_NS, () -> promote(node));
     }
 
-    /** The agent misses the next changes of the list of nodes. */
+    /** Stalls the node's agent, so that it misses the next changes to the list of nodes. */
     private void stall(final CatalogNode node)
     {
         node.stall(true, whole.random.between(WholeNodes.SECOND_NS / 2, 2 * WholeNodes.SECOND_NS));
     }
 
-    /** Removes a node while the catalog is still admitting the last one. */
+    /** Removes a node while the catalog is still admitting the most recently added node. */
     private void removeSoon(final CatalogNode node)
     {
         isBusy = true;

@@ -19,8 +19,9 @@ import io.synod.replica.ReplicaView;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * One node's directory of one log in {@link WholeNodes}. Forming and joining, which use files in production, are
- * modelled: the directories look at each other over working links. The directory then has a {@link SimMember}.
+ * One node's directory of one log in {@link WholeNodes}. Forming and joining a log use files in production. Here they
+ * are modelled: a directory inspects its peers' directories directly, if the links work. Once it has formed or joined
+ * the log, the directory has a {@link SimMember}.
  */
 final class CatalogReplica
 {
@@ -44,7 +45,7 @@ final class CatalogReplica
     /** Why the replica has stopped for good; null if it has not. */
     private String failure;
     private boolean isDamaged;
-    /** What the files of a failed replica hold; null if they cannot be read. */
+    /** The contents of a failed replica's files; null if they cannot be read. */
     private Remains remains;
 
     /** The decided commands of a replica. Unlike real files, this omits entries that are accepted but undecided. */
@@ -109,7 +110,7 @@ final class CatalogReplica
         }
     }
 
-    /** The replica cannot start any more. */
+    /** Stops the replica, and damages its directory so that it cannot start again. */
     void damage(final boolean isReadable)
     {
         stop("damaged");

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import io.synod.annotation.Internal;
 
 /**
- * The catalog's view of {@link WholeNodes}: clients create and drop logs all the time, on one to six nodes, and lost
- * disks may destroy logs. In one run of four, replicas are also damaged, and the clients recover their logs.
+ * A run of {@link WholeNodes} that tests the catalog. Clients create and drop logs all the time, on one to six nodes,
+ * and lost disks may destroy logs. In one run of four, replicas are also damaged, and the clients recover their logs.
  */
 @Internal
 public final class CatalogRun
@@ -25,7 +25,7 @@ public final class CatalogRun
         return run(seed, null);
     }
 
-    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final SimRandom random = new SimRandom(seed, "catalog");
@@ -40,7 +40,7 @@ public final class CatalogRun
     private static void play(final WholeNodes whole, final SimRandom random, final long seed)
     {
         final boolean isQuiet = seed % 3 == 0;
-        // The next change of nodes repairs some mistakes, so some quiet runs have only a few.
+        // A later change of nodes can hide the effect of a bug, so some quiet runs have only a few changes.
         final boolean isRestless = isQuiet && seed % 9 != 3;
         final List<CatalogUser> users = IntStream.rangeClosed(1, isQuiet ? 1 : random.between(2, 8))
             .mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();

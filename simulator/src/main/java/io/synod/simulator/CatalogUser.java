@@ -106,7 +106,9 @@ final class CatalogUser
         });
     }
 
-    /** Does not wait: the survivor may be lost too, and then only another recovery or a drop helps. */
+    /**
+     * Starts a recovery without waiting for it: the survivor may be lost too, which needs another recovery or a drop.
+     */
     private void tryRecovery()
     {
         recoveries++;
@@ -135,7 +137,7 @@ final class CatalogUser
         return catalog.recoveries().recover(name, best.member()).thenApply(entry -> found);
     }
 
-    /** After the faults, a log that has a survivor must work again. Only one without any is dropped. */
+    /** After the faults, recovers the log if it has a survivor, and otherwise drops it. */
     private void rescue()
     {
         isWaiting = true;

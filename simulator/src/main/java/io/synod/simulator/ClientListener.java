@@ -15,7 +15,9 @@ public interface ClientListener
     /** A client receives the acknowledgement of a command. */
     void onAcknowledged(int client, int number, long sequence);
 
-    /** A client gets an answer. The sequence is that of the command; for a query, that of the state's last command. */
+    /**
+     * A client receives an answer. For a query, {@code sequence} is the last command that the queried state includes.
+     */
     void onAnswer(int client, int number, long sequence, byte[] answer);
 
     /** A command or query has failed. The reason is the exception that a real client would get. */

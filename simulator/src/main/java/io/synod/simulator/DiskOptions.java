@@ -58,7 +58,7 @@ public record DiskOptions(
             segmentLength, durability, 0, 0, keptLength, snapshotInterval, heldLength, size);
     }
 
-    /** The same disks, for members that take no snapshots, and so keep their whole log. */
+    /** Returns a copy for members that take no snapshots, and so keep their whole log. */
     public DiskOptions withoutSnapshots()
     {
         return new DiskOptions(
@@ -66,8 +66,8 @@ public record DiskOptions(
     }
 
     /**
-     * The same members with disks of {@code newSize} bytes that fill up for good: no snapshot is ever due, so the log
-     * can only be truncated because the disk is full.
+     * Returns a copy with disks of {@code newSize} bytes. No snapshot is ever due, so the log is truncated only when
+     * the disk is full.
      */
     public DiskOptions withSize(final int newSegmentLength, final long newSize)
     {

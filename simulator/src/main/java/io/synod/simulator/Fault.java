@@ -7,9 +7,9 @@ import io.synod.annotation.Internal;
  * One planned fault. The plan is drawn before the run, so that faults can be left out one by one when a failure is
  * shrunk.
  *
- * @param member whom it strikes; the first end of a link.
- * @param other  the other end of a link; else a further choice.
- * @param amount of time, or a fraction in millionths.
+ * @param member the affected member, or the first end of a link.
+ * @param other  the other end of a link, or a further parameter that depends on the kind.
+ * @param amount a duration in nanoseconds.
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
@@ -17,61 +17,73 @@ import io.synod.annotation.Internal;
 public record Fault(int number, long timeNs, Kind kind, int member, int other, long amount)
 {
     /**
-     * What can go wrong.
+     * The kinds of fault.
      *
      * @hidden
      */
     public enum Kind
     {
-        /** The member dies and starts again after {@code amount}; how much unforced data is left is drawn then. */
+        /** The member crashes, loses a random part of its unsynced data, and restarts after {@code amount}. */
         CRASH,
-        /** The member dies at its {@code other}-th call of a port from now. */
+        /** The member crashes at its {@code other}-th journal, disk or network call from now. */
         CRASH_INSIDE,
-        /** All members die. */
+        /** All members crash, and restart after {@code amount}. */
         CRASH_ALL,
-        /** The member does nothing for {@code amount}. */
+        /** The member is paused for {@code amount}. */
         PAUSE,
-        /** The link from member to other is cut in this direction. */
+        /** The link from {@code member} to {@code other} is cut in this direction only. */
         CUT_ONE_WAY,
-        /** The link between member and other is cut. */
+        /** The link between {@code member} and {@code other} is cut in both directions. */
         CUT,
         /** The leader is cut off; all other links work. */
         CUT_LEADER,
-        /** All links change to a shape around the member; {@code other} says which. */
+        /** The network is partitioned around the member. {@code other} selects one of the {@link Shapes}. */
         SHAPE,
-        /** Member and other hear each other again. */
+        /** The link between {@code member} and {@code other} is restored in both directions. */
         HEAL,
         /** All links work again. */
         HEAL_ALL,
-        /** The link flaps. */
+        /**
+         * The link between {@code member} and {@code other} goes down and up four times, and changes every
+         * {@code amount}.
+         */
         FLAP,
-        /** The member's wall clock steps by {@code amount}. */
+        /** The member's wall clock jumps by {@code amount}. */
         CLOCK_STEP,
-        /** Forces take {@code amount} longer for a while. */
+        /** For a while, each fsync takes {@code amount} longer. */
         SLOW_DISK,
-        /** The next force fails: the member ends. */
+        /** The next fsync fails, which stops the member. */
         FAILING_DISK,
-        /** The disk is full for {@code amount} of time, which may last until the members are healed, or longer. */
+        /** The disk is full for {@code amount}, which may outlast the fault phase. */
         FULL_DISK,
-        /** The member dies, and its disk has lost a durable record: its body, or, if {@code other} is 0, its header. */
+        /**
+         * The member crashes, and a durable record is corrupted: its header if {@code other} is 0, and otherwise its
+         * body.
+         */
         ROT,
-        /** A member is added, promoted, demoted, removed or replaced; {@code other} says which. */
+        /** A member is added, promoted, demoted, removed or replaced; {@code other} selects the change. */
         CHANGE_MEMBERS,
-        /** The leader is asked to hand over to {@code other}. */
+        /** The leader is asked to transfer leadership to {@code other}. */
         HAND_OVER,
-        /** The member is told to campaign. */
+        /** The member is forced to start an election. */
         CAMPAIGN,
         /** The leader closes a session, whether or not its client is alive. */
         EXPIRE,
         /** The link between the member and client {@code other} is cut for {@code amount}. */
         CLIENT_CUT,
-        /** What is under way on it is lost: on the streams that the upper half of {@code other} says. */
+        /**
+         * Frames in flight between the member and a client are lost. The lower half of {@code other} selects the
+         * client, and the upper half the streams.
+         */
         CLIENT_LOSS,
-        /** Client {@code other} stands still for {@code amount}. */
+        /** Client {@code other} is paused for {@code amount}. */
         CLIENT_PAUSE,
-        /** Client {@code other} dies. */
+        /** Client {@code other} crashes. */
         CLIENT_VANISH,
-        /** A backup is taken. After {@code amount} all members are gone, and new ones go on from it. */
+        /**
+         * A backup is taken. After {@code amount}, all members are destroyed, and new ones are restored from the
+         * backup.
+         */
         RESTORE
     }
 }

@@ -97,7 +97,7 @@ record FaultInjector(SimCluster cluster)
         {
             if (member.leads())
             {
-                // Any slot may turn out to be the id of an open session.
+                // A session's id is the slot that opened it, so search the slots for an open session.
                 final long last = Math.max(1, member.replica().decidedThrough());
                 for (long id = slot % last; id <= last; id++)
                 {

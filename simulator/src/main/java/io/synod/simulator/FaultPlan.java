@@ -13,7 +13,7 @@ import io.synod.annotation.Internal;
 public final class FaultPlan
 {
     private static final int SHAPES = 9;
-    /** Longer than a run. */
+    /** Makes a fault last longer than the run. */
     private static final int FOR_GOOD = 1000;
 
     private FaultPlan()

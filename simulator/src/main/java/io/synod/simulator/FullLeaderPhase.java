@@ -77,7 +77,7 @@ final class FullLeaderPhase
             }
             if (leader.replica().decidedThrough() > decidedBefore)
             {
-                // Slow members are still storing what the leader has proposed: until then it cannot hand over.
+                // The leader cannot hand over while slow members are still storing its proposals.
                 movedNs = cluster.events.nowNs();
             }
             if (cluster.events.nowNs() - movedNs > LEADER_TIMEOUTS_TO_HAND_OVER * timeoutNs)

@@ -140,7 +140,10 @@ final class IdleChecks
         return options.priorityOf(1) != 0;
     }
 
-    /** Peers keep asking a member whose node runs without it, and a removed member keeps asking its former peers. */
+    /**
+     * Whether a log can sleep. It cannot while peers keep contacting a stopped member on a running node, or while a
+     * removed member keeps contacting its former peers.
+     */
     private boolean canSleep(final SimCluster log)
     {
         final long members = log.chosen.membership().members();

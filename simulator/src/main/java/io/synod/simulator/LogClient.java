@@ -50,7 +50,7 @@ public final class LogClient
     private final int nodeId;
     private final Owner owner;
     private final Map<Integer, Request> waiting = new TreeMap<>();
-    /** The numbers of the requests that wait for a connection, or for a session with room. */
+    /** The numbers of the requests that wait for a connection, or for capacity in the session. */
     private final Queue<Integer> unsent = new ArrayDeque<>();
     /** Both are null while there is no connection. */
     private NodeLinks links;
@@ -59,7 +59,7 @@ public final class LogClient
     private long usedNs;
     private int lastNumber;
 
-    /** The client runs on a node, whose cut links it shares, or {@link WholeNodes#OUTSIDE}. */
+    /** {@code nodeId} is the node whose link failures the client shares, or {@link WholeNodes#OUTSIDE}. */
     public LogClient(final WholeNodes whole, final int logId, final int nodeId, final Owner owner)
     {
         this.whole = whole;

@@ -23,7 +23,7 @@ public final class LogSubscription implements Subscription
     private final CommandsAdapter commands;
     private boolean isClosed;
 
-    /** The subscriber runs on a node, whose cut links it shares, or {@link WholeNodes#OUTSIDE}. */
+    /** {@code nodeId} is the node whose link failures the subscriber shares, or {@link WholeNodes#OUTSIDE}. */
     public LogSubscription(
         final WholeNodes whole,
         final int logId,

@@ -48,12 +48,11 @@ public record MachinePlan(
     private static final int MAX_RESTORES = 2;
     private static final long CLOCK_STEP_NS = 4_000 * MS;
 
-    /** The simulator's options for this run. */
     SimOptions options()
     {
         final SimRandom random = new SimRandom(seed, "machines");
         final boolean hasFaults = settings.hasFaults();
-        // Members remember the processes that have died, for a while.
+        // Members keep the connections of crashed processes for a while.
         final int connected = programs == 0 ? 0 : CONNECTIONS * (programs + MAX_PROGRAM_FAULTS);
         final int clients = commands.size() + queries.size() + connected;
         final int maxBatchLength = BitUtil.findNextPositivePowerOfTwo(

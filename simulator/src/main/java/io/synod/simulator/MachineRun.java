@@ -120,7 +120,6 @@ public final class MachineRun
         return text.toString();
     }
 
-    /** Virtual time since the beginning. */
     public long nowNs()
     {
         return cluster.events.nowNs();

@@ -8,7 +8,7 @@ import io.synod.annotation.Internal;
 @Internal
 public interface MachineSource
 {
-    /** A new machine for a member that starts. It gets the log from the beginning, or a snapshot first. */
+    /** Creates the machine of a starting member. The machine replays the whole log, or first restores a snapshot. */
     ReplicatedStateMachine newMachine(int memberId);
 
     default void onCrash(final int memberId)

@@ -8,11 +8,10 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 
 /**
- * The view of {@link SimNodes} that tests pulses and sleeping replicas. It places three logs itself, with any quorums
- * and without the catalog: a busy log, one that is used now and then, and one that no client touches.
- * <p>
- * First all faults of {@link SimRun} strike. Then the clients leave, and single faults strike logs that sleep.
- * {@link IdleChecks} has the rules beyond those of every run.
+ * A run of {@link SimNodes} that tests pulses and sleeping replicas. It places three logs itself, with any quorums and
+ * without the catalog: a busy log, one that is used now and then, and one that no client touches. <p> The first phase
+ * has all faults of {@link SimRun}. Then the clients leave, and single faults are injected into sleeping logs.
+ * {@link IdleChecks} has the additional checks.
  */
 @Internal
 public final class ManyLogsRun
@@ -42,7 +41,7 @@ public final class ManyLogsRun
         everybody = options.membership().members();
         final List<ClientOptions> clients =
             List.of(options.clients(), options.clients().oneAppender(), options.clients().none());
-        // With fewer faults, logs sleep between them, and fewer mistakes are repaired by the next one.
+        // With fewer faults, logs sleep between them, and a later fault is less likely to hide a bug.
         final double share = random.pick(100, 30, 10) / 100.0;
         for (final ClientOptions ofLog : clients)
         {
@@ -63,7 +62,10 @@ public final class ManyLogsRun
             disks.segmentLength(), disks.durability(), 0, 0, 0, disks.snapshotInterval(), disks.heldLength()));
     }
 
-    /** Named logs have few replicas, and the cost of a run grows with the square of their number. */
+    /**
+     * Draws options with 2 to {@code MAX_NODES} members. Named logs have few replicas, and the cost of a run is
+     * quadratic in their number.
+     */
     private static SimOptions options(final long seed)
     {
         long next = seed;
@@ -79,7 +81,7 @@ public final class ManyLogsRun
         return run(seed, null);
     }
 
-    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         return run(seed, false, lines);

@@ -12,8 +12,8 @@ import io.synod.journal.memory.BlockStorage;
 import io.synod.simulator.check.Violation;
 
 /**
- * The disk of a node: the production write-ahead file, which makes the journals of all named logs durable with one
- * fsync, and the power that the file and all journals lose together.
+ * The disk of a node, with the production write-ahead file, which makes the journals of all named logs durable with one
+ * fsync. A power loss affects this file and all journals together.
  */
 final class NodeDisk extends SimPart
 {
@@ -118,7 +118,7 @@ final class NodeDisk extends SimPart
         {
             storage.healForce();
         }
-        // The step of one replica may stop another one, or the node.
+        // Notifying one replica may stop another replica, or the node.
         journals.stream().filter(SimDisk::isForcing).forEach(SimDisk::onSynced);
     }
 

@@ -61,7 +61,7 @@ public final class NodeFaults
         nodes.get(nodeId).pause(durationNs);
     }
 
-    /** Gives no CPU to the catalog's agent or to its state machine on a node. */
+    /** Stalls either the catalog's agent or its state machine on a node. */
     public void stallCatalog(final int nodeId, final long durationNs)
     {
         whole.machines.get(nodeId).stall(random.chance(0.5), durationNs);

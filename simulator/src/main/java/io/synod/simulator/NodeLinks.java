@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import io.synod.protocol.MemberSet;
 
-/** A client's links to one log of {@link WholeNodes}. If the client runs on a node, it shares that node's cuts. */
+/** A client's links to one log of {@link WholeNodes}. A client on a node shares that node's link failures. */
 final class NodeLinks
 {
     final SimLinks all;
@@ -28,7 +28,7 @@ final class NodeLinks
         return log.equals(formation);
     }
 
-    /** Call this before each poll. */
+    /** Applies the current state of the network to these links. Call this before each poll. */
     void followNetwork()
     {
         if (whole.isHealed && !isCalm)

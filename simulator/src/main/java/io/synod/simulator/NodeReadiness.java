@@ -19,7 +19,7 @@ final class NodeReadiness
     private final WholeNodes whole;
     private final CatalogNode node;
     private final ReplicaCheck check;
-    /** By log id, the last slot that the leader had when this process first saw one. */
+    /** By log id, the leader's last slot at the time when this process first saw a leader. */
     private final Map<Integer, Long> goals = new HashMap<>();
     private final Set<Integer> caughtUp = new HashSet<>();
 

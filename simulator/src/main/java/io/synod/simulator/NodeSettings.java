@@ -10,13 +10,14 @@ import io.synod.role.Limits;
 import io.synod.role.Timing;
 
 /**
- * What the caller of {@link WholeNodes} decides. The seed decides the rest.
+ * The settings that the caller of {@link WholeNodes} chooses. The seed determines the rest.
  *
  * @param nodes       the number of nodes at the start.
- * @param clients     the most clients that one log has.
- * @param longest     the length of the longest command, a power of two. A low value makes replicas truncate their logs.
- * @param isLossy     whether the network drops, copies and delays messages until the nodes are healed.
- * @param mayLoseLogs whether the operator may leave fewer than three nodes, and a lost disk may take a log's majority.
+ * @param clients     the maximum number of clients per log.
+ * @param longest     the maximum command length, a power of two. A low value makes replicas truncate their logs.
+ * @param isLossy     whether the network drops, duplicates and delays messages until the nodes are healed.
+ * @param mayLoseLogs whether the operator may leave fewer than three nodes, and a lost disk may cost a log its
+ *                    majority.
  */
 @Internal
 public record NodeSettings(int nodes, int clients, int longest, boolean isLossy, boolean mayLoseLogs)
@@ -25,14 +26,14 @@ public record NodeSettings(int nodes, int clients, int longest, boolean isLossy,
     private static final int MIN_MACHINES = 6;
     private static final int SNAPSHOT_INTERVAL = 8 << 10;
 
-    /** The options of the nodes. Their membership has all machines, also those that are not in use. */
+    /** Draws the options of the nodes. Their membership includes the machines that are not in use. */
     SimOptions draw(final SimRandom random)
     {
         final Timing timing = Timing.ofHeartbeat(random.between(60 * MS, 120 * MS));
         final int batchLength = 2 * longest;
         final int lossy = isLossy ? 1 : 0;
         return new SimOptions(
-            // The last two bits of a seed choose priorities and endless reads, which these logs do not have.
+            // The seed's last two bits would enable priorities or continuous reads; 2 disables both.
             random.nextLong() << 2 | 2,
             Membership.ofVoters(Math.max(MIN_MACHINES, nodes + 1)),
             timing,

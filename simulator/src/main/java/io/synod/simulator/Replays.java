@@ -34,7 +34,7 @@ public final class Replays
         }
     }
 
-    /** Runs seeds again, interpreted. Takes the digests of the first runs by seed; returns the seeds that differ. */
+    /** Runs seeds again in an interpreted JVM. Returns the seeds whose digests differ from those in {@code digests}. */
     public static List<Long> differing(final Map<Long, Long> digests)
     {
         if (digests.isEmpty())

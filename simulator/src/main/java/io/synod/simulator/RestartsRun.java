@@ -39,7 +39,7 @@ public final class RestartsRun
         return run(seed, null);
     }
 
-    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final SimRandom random = new SimRandom(seed, "restarts");

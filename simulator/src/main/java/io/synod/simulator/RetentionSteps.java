@@ -93,7 +93,7 @@ final class RetentionSteps
         final Replica replica = member.replica();
         final MappedJournal journal = member.snapshots.journal().mapped();
         final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
-        // A file can be removed only after the slots that were undecided when the next one began.
+        // A file can be removed only once the slots that were undecided at the start of the next file are decided.
         final boolean isOverCap = journal.tailPosition() - journal.firstPosition() > limits.maxBytes() &&
             journal.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
         Violation.check(!isOverCap, "E2", "a log at rest exceeds its cap", member.memberId);
@@ -124,7 +124,7 @@ final class RetentionSteps
         return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
     }
 
-    /** The first slot with a command that these limits do not let a member delete now. */
+    /** The first slot with a command that the limits still require a member to keep. */
     static long firstSlotNeeded(final Limits limits, final Replica replica, final SimJournal simulated)
     {
         final MappedJournal journal = simulated.mapped();

@@ -40,7 +40,7 @@ public enum Scenario
         this.remainder = remainder;
     }
 
-    /** Whether a series of seeds runs this one in this scenario. Expensive scenarios take fewer seeds. */
+    /** Whether this scenario runs the seed as part of a series. Expensive scenarios run fewer seeds. */
     public boolean takes(final long seed)
     {
         return Math.floorMod(seed, seedsPerRun) == remainder;
@@ -52,7 +52,7 @@ public enum Scenario
         return this != MEASURED || SimOptions.draw(seed).priorityOf(1) == 0;
     }
 
-    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
     public SimReport run(final long seed, final Consumer<String> lines)
     {
         return switch (this)

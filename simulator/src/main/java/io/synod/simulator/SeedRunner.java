@@ -38,8 +38,9 @@ public final class SeedRunner
     }
 
     /**
-     * Blocks until all runs have finished. A single scenario runs every seed that it allows; with several, each runs
-     * the seeds that it takes. The listener is called for each run, by one thread at a time, in any order.
+     * Blocks until all runs have finished. A single scenario runs every seed that it allows; several scenarios each run
+     * the seeds that {@link Scenario#takes} selects. The listener is called for each run, by one thread at a time, in
+     * any order.
      */
     public SimTotals run(final List<Scenario> scenarios, final BiConsumer<Scenario, SimReport> listener)
     {
@@ -67,7 +68,7 @@ public final class SeedRunner
         return totals;
     }
 
-    /** No further seed is begun. */
+    /** Prevents further runs from starting. */
     public void stop()
     {
         isStopped.set(true);

@@ -10,23 +10,23 @@ import io.synod.annotation.Internal;
 @Internal
 public final class Shapes
 {
-    /** Number 0 alone. */
+    /** The centre is cut off from all other members. */
     public static final int ISOLATE = 0;
-    /** Two halves. */
+    /** Two halves that cannot reach each other. */
     public static final int HALVES = 1;
-    /** Two halves that both hear number 0. */
+    /** Two halves that are connected only through the centre. */
     public static final int BRIDGE = 2;
-    /** Each hears its two neighbours. */
+    /** Each member is connected only to its two neighbours. */
     public static final int RING = 3;
-    /** A line: each hears its neighbours, the ends only one. */
+    /** A line: each member is connected to its neighbours, so the two ends have only one link. */
     public static final int CHAIN = 4;
-    /** All hear number 0 only: any other leader loses its quorum. */
+    /** All members are connected only to the centre, so any other leader loses its quorum. */
     public static final int STAR = 5;
     /** A star whose last member is completely isolated: the constrained election. */
     public static final int CONSTRAINED = 6;
-    /** Number 0 hears all, and nobody hears it. */
+    /** The centre receives from all members, but its own messages are lost. */
     public static final int MUTE = 7;
-    /** Number 0 hears nobody, and all hear it. */
+    /** The centre receives nothing, but its own messages arrive. */
     public static final int DEAF = 8;
 
     private Shapes()

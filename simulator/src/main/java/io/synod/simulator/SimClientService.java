@@ -173,7 +173,7 @@ final class SimClientService implements ResponseLinks, Feeds
         formation = newFormation;
     }
 
-    /** The decided log of the member, while it lives. */
+    /** The member's decided log. Valid only while the member is running. */
     EntryReader log()
     {
         return entries;
@@ -211,7 +211,7 @@ final class SimClientService implements ResponseLinks, Feeds
         }
     }
 
-    /** Before the replica does its work. */
+    /** Called before the replica's duty cycle. */
     void begin(final long nowNs)
     {
         if (host != null)

@@ -68,13 +68,13 @@ final class SimClients
         return new SimLinks(options, events, random, members, checker, ++connections);
     }
 
-    /** Identifies one life of a producer. */
+    /** Returns a new id for a producer instance, which lasts from one start to the next crash. */
     long newInstance()
     {
         return ++instances;
     }
 
-    /** A fault strikes a client, or the link between it and a member. */
+    /** Injects a fault into a client, or into the link between the client and a member. */
     void inject(final Fault fault)
     {
         final SimParticipant who = all.get((fault.other() & 0xffff) % all.size());
@@ -122,14 +122,14 @@ final class SimClients
         all.forEach(SimParticipant::finish);
     }
 
-    /** All appenders and subscribers stop for good. */
+    /** Stops all appenders and subscribers permanently. */
     void leave()
     {
         appenders.forEach(SimPolled::leave);
         subscribers.forEach(SimPolled::leave);
     }
 
-    /** No application releases commands, as in named logs. */
+    /** Stops applications from releasing commands, because named logs have no releases. */
     void releaseNothing()
     {
         releases.finish();
@@ -143,7 +143,7 @@ final class SimClients
             all.stream().allMatch(SimParticipant::isSatisfied);
     }
 
-    /** Grows while subscribers read. */
+    /** A measure of the subscribers' progress, which grows as they read. */
     long commandsRead()
     {
         return subscribers.stream().mapToLong(SimSubscriber::commandsRead).sum();

@@ -23,7 +23,7 @@ final class SimCluster
 {
     final SimOptions options;
     final EventQueue events;
-    /** Null if each member has a machine to itself. */
+    /** The nodes that host this log; null if each member has its own machine. */
     private final SimNodes nodes;
     private final int logId;
     private final Consumer<SimMember> afterStep;
@@ -60,7 +60,7 @@ final class SimCluster
         this(options, application, null, lines);
     }
 
-    /** One of several logs on the same nodes, unless the hosting is null. */
+    /** Creates a cluster that shares its nodes with other logs, unless {@code hosting} is null. */
     SimCluster(
         final SimOptions options,
         final MachineSource application,
@@ -148,7 +148,7 @@ final class SimCluster
         return members.get(memberId);
     }
 
-    /** Lets virtual time pass, until the limit. */
+    /** Runs events until the virtual time reaches the limit. */
     void runUntil(final long limitNs)
     {
         boolean goesOn = true;
@@ -171,7 +171,7 @@ final class SimCluster
         return members.stream().filter(member -> isIn(core, member));
     }
 
-    /** The members that pass a test, as a {@link MemberSet}. */
+    /** The members that satisfy a predicate, as a {@link MemberSet}. */
     long setOf(final Predicate<SimMember> test)
     {
         return members.stream().filter(test).mapToLong(member -> MemberSet.of(member.memberId))
@@ -185,7 +185,7 @@ final class SimCluster
             .max(Comparator.comparingLong(member -> member.replica().leaderBallot()));
     }
 
-    /** The members of a core, for the report of a failure. */
+    /** Describes the members of the core set for a failure report. */
     String describe(final long core)
     {
         final StringBuilder text = new StringBuilder("not converged").append(clients.describe());

@@ -78,7 +78,7 @@ final class SimDisk extends SimPart
         memberId = directory.birth().memberId();
         nodeDisk = directory.nodeDisk();
         usesWriteAhead = nodeDisk != null && directory.logId() != 0;
-        // The write-ahead file must tell the directories of one log apart.
+        // The write-ahead file must distinguish successive directories of the same log.
         incarnation = new Incarnation(options.seed(), usesWriteAhead ? directory.birth().digest() : memberId);
         this.checker = checker;
         this.crashPoint = crashPoint;
@@ -189,7 +189,7 @@ final class SimDisk extends SimPart
         return isPowerLost;
     }
 
-    /** The disk loses a record that was durable long ago. */
+    /** Corrupts a record that has long been durable. */
     void rot(final boolean isHeader)
     {
         final long durableMark = rot.durableMark(ends, memory, durableRecords);
@@ -390,7 +390,7 @@ final class SimDisk extends SimPart
         return durableRecords == 0 ? 0 : ends.getLong(durableRecords - 1);
     }
 
-    /** The snapshot record that the start has appended; null if it had none to append. */
+    /** The snapshot record that was appended at startup; null if there was none. */
     MemoryRecord installedAtStart()
     {
         return isAllDurable() ? null : memory.records().get(durableRecords);

@@ -21,7 +21,7 @@ import io.synod.annotation.Internal;
 @Internal
 public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService
 {
-    /** What an executor needs of its process. */
+    /** The process that an executor runs in. */
     public interface Owner
     {
         long nowNs();

@@ -28,7 +28,7 @@ final class SimHost implements MemberServices
 {
     private static final double IS_PROMPT = 0.8;
     private static final double IS_SHORT_TRIED = 0.5;
-    /** Enough for digests. */
+    /** Large enough for digests. */
     private static final int RING_LENGTH = 1 << 13;
     private static final int QUERIES_LENGTH = 1 << 16;
     /** As on a node, the applier gets steps for this long after its last work, to send its digests. */
@@ -48,8 +48,8 @@ final class SimHost implements MemberServices
     private long restNs;
 
     /**
-     * Starts a machine from the newest snapshot. {@code maxReply} is the longest answer that the service does not keep
-     * as it is.
+     * Starts a machine from the newest snapshot. {@code maxReply} is the length of the longest reply that is sent
+     * whole.
      */
     SimHost(
         final MachineSource source,
@@ -92,13 +92,13 @@ final class SimHost implements MemberServices
             mailbox, replica, service, peers.identity(), peers.wire(), peers.group(), clock::localNs);
     }
 
-    /** Before the replica does its work. */
+    /** Called before the replica's duty cycle. */
     void begin(final long nowNs)
     {
         workCount = host.work(nowNs);
     }
 
-    /** After the replica has done its work, and before clients hear of it. */
+    /** Called after the replica's duty cycle, and before responses are sent to clients. */
     void work(final long nowNs)
     {
         workCount += host.passQueries(nowNs);
@@ -132,7 +132,7 @@ final class SimHost implements MemberServices
         return workCount + applied;
     }
 
-    /** For how long no step is needed. */
+    /** How long the member may sleep before this host needs another step. */
     long restNs()
     {
         return Math.min(restNs, host.restNs());
@@ -149,7 +149,7 @@ final class SimHost implements MemberServices
         return snapshots().appliedThrough() >= replica.decidedThrough();
     }
 
-    // Client requests.
+    // The following methods serve client requests.
 
     @Override
     public void fill(final MemberStatus status)

@@ -311,7 +311,7 @@ final class SimJournal implements Journal
             memberId, replayed, memory.records().size());
     }
 
-    /** Compares each record that comes back with the one that was appended, and passes it on. */
+    /** Compares each replayed record with the record that was appended, and forwards it to the handler. */
     private final class Compared implements RecordHandler
     {
         private final RecordHandler handler;

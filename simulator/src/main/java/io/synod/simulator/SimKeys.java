@@ -24,7 +24,7 @@ final class SimKeys extends SimPart
     private final Keys keys = Keys.create();
     private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
     private final SimNetwork network;
-    /** Null for a member that is dead. */
+    /** The sessions of each member; null while the member is down. */
     private final Sessions[] sessions;
 
     SimKeys(final SimOptions options, final EventQueue events, final SimNetwork network)
@@ -49,7 +49,7 @@ final class SimKeys extends SimPart
         }
     }
 
-    /** The frame in a datagram; null if there is none. */
+    /** Decrypts a datagram, and returns its frame; null if it contains none. */
     byte[] open(final int from, final int to, final byte[] datagram)
     {
         if (sessions[to] == null)

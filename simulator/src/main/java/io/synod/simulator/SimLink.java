@@ -47,7 +47,7 @@ final class SimLink extends SimPart
     /** Whether the client believes that the link is connected. */
     private boolean isUp;
     private long cuts;
-    /** Null if the client polls at its own pace, and the member mostly does too. */
+    /** Wakes the client. Null if the client polls at its own pace, in which case few frames wake the member. */
     private Runnable onArrival;
 
     SimLink(
@@ -69,7 +69,7 @@ final class SimLink extends SimPart
         connectLater();
     }
 
-    // The client's end.
+    // The following methods are the client's end of the link.
 
     /** From now on each frame wakes its receiver. */
     void onArrival(final Runnable wakeClient)
@@ -193,7 +193,7 @@ final class SimLink extends SimPart
         return isClientThere;
     }
 
-    // The member's end.
+    // The following methods are the member's end of the link.
 
     /** Delivers the requests that have arrived to the member, until it applies back-pressure. */
     void pollRequests(final RequestAdapter adapter)
@@ -252,7 +252,7 @@ final class SimLink extends SimPart
         connectLater();
     }
 
-    // Faults of the link.
+    // The following methods inject and heal faults.
 
     void cut()
     {

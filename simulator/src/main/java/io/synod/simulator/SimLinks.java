@@ -14,7 +14,7 @@ import io.synod.transport.client.ReplyInbox;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
 
-/** The links from one client to all members, for its whole life. */
+/** The links from one client instance to all members. */
 final class SimLinks implements MemberLinks
 {
     /**
@@ -22,7 +22,7 @@ final class SimLinks implements MemberLinks
      */
     private static final int BATCH_LENGTH = 128;
 
-    /** A few parts, so that credit runs out often. */
+    /** Large enough for only a few parts, so that credit runs out often. */
     private static final int CREDIT_WINDOW = 1024;
 
     private final long connectionId;
@@ -132,7 +132,7 @@ final class SimLinks implements MemberLinks
         }
     }
 
-    /** For the report of a failure: which members are reached, and which serve. */
+    /** Describes for a failure report which members are connected, and which are serving. */
     String describe(final Members known)
     {
         final StringBuilder text = new StringBuilder(" members");

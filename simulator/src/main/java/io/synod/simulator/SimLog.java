@@ -27,7 +27,7 @@ final class SimLog implements ProgramLog, ClientListener
 {
     private static final int LONGEST = 1 << 20;
 
-    /** A command that waits until there is a session with room for it. */
+    /** A command that waits until there is a session with capacity for it. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Unsent(int number, byte[] command, boolean wantsAnswer)
     {
@@ -46,7 +46,7 @@ final class SimLog implements ProgramLog, ClientListener
     private final ArrayDeque<Unsent> unsent = new ArrayDeque<>();
     private final Map<Integer, SimFuture<Long>> sequences = new TreeMap<>();
     private final Map<Integer, SimFuture<byte[]>> answers = new TreeMap<>();
-    /** These are null until they are needed. */
+    /** The links and the session are null until the first request. */
     private SimLinks links;
     private SimSession session;
     private boolean isCalm;
@@ -68,7 +68,7 @@ final class SimLog implements ProgramLog, ClientListener
         this.random = random;
     }
 
-    // What the program calls.
+    // Called by the program.
 
     @Override
     public CompletableFuture<Long> append(final byte[] command)

@@ -48,7 +48,7 @@ final class SimMember extends SimPart
     private final LeaderWatch leaderWatch;
     final SimClientService clientSide;
 
-    /** Null if the member has a machine to itself. Otherwise the node runs it by a task, one for each life. */
+    /** Null if the member has its own machine. Otherwise the node runs the member as a task, created at each start. */
     private final SimNode node;
     final int logId;
     private final Consumer<SimMember> afterStep;
@@ -66,7 +66,7 @@ final class SimMember extends SimPart
     private long crashes;
     private long steps;
 
-    /** Where a member runs. The node is null if the member has a machine to itself; see also the hosting. */
+    /** Where a member runs. {@code node} is null if the member has its own machine; see {@link SimCluster.Hosting}. */
     record Place(SimNode node, int logId, SimNetwork network, Consumer<SimMember> afterStep)
     {
     }
@@ -108,7 +108,10 @@ final class SimMember extends SimPart
         }
     }
 
-    /** Such a member starts only when its node lists it, because a crash during its start strikes the node. */
+    /**
+     * Whether the member uses its node's disk. If so, it starts only once the node lists it, because a crash during its
+     * startup crashes the node.
+     */
     boolean sharesDisk()
     {
         return node != null && node.disk != null;
@@ -128,9 +131,9 @@ final class SimMember extends SimPart
         return backup[0];
     }
 
-    // Crashes and restarts.
+    // The following methods crash and restart the member.
 
-    /** A fault in the middle of a step. On a shared disk it stops the node, as in production. */
+    /** Handles a fault in the middle of a step. On a shared disk the fault stops the node, as in production. */
     private void fail(final long meanDownNs)
     {
         if (sharesDisk())
@@ -185,7 +188,7 @@ final class SimMember extends SimPart
         }
     }
 
-    /** The machine never starts again. */
+    /** Stops the machine permanently. */
     void dieForGood()
     {
         isDeadForGood = true;
@@ -252,7 +255,7 @@ final class SimMember extends SimPart
         }
     }
 
-    /** One life of this member on a node with several logs. */
+    /** The task that runs this member on a node with several logs, from one start to the next crash. */
     private final class Hosted extends SleepingTask
     {
         Hosted()
@@ -389,7 +392,7 @@ final class SimMember extends SimPart
         });
     }
 
-    /** Journal and snapshots are on one disk. */
+    /** Updates the free space of the journal and of the snapshots, which share one disk. */
     private void shareDisk()
     {
         if (options.disks().isLimited())
@@ -456,7 +459,7 @@ final class SimMember extends SimPart
         }
     }
 
-    // Faults.
+    // The following methods inject and clear faults.
 
     void crashInside(final int calls)
     {

@@ -25,7 +25,7 @@ public final class SimNetwork extends SimPart
     private static final int MAX_IN_FLIGHT = 20_000;
     /** The share of duplicates that arrive much later, as stale replies or replayed frames. */
     private static final double LATE_COPIES = 0.5;
-    /** The share of frames on their way that still arrive when their link is cut. */
+    /** The share of frames in flight that still arrive when their link is cut. */
     private static final double OUTLIVES_LINK = 0.5;
 
     private final Receiver receiver;
@@ -59,7 +59,7 @@ public final class SimNetwork extends SimPart
         isMeasured = true;
     }
 
-    /** Takes a frame, or returns false if the outbox has no room now. */
+    /** Sends a frame, or returns false to signal back-pressure. */
     boolean send(final int from, final int to, final byte[] frame)
     {
         if (pipes != null)
@@ -103,15 +103,15 @@ public final class SimNetwork extends SimPart
         return isCalm && MemberSet.contains(calmBits, from) && MemberSet.contains(calmBits, to);
     }
 
-    /** Seals all frames. To be called before the first one is sent. */
+    /** Encrypts all frames. Call this before the first frame is sent. */
     void useKeys()
     {
         keys = new SimKeys(options, events, this);
     }
 
     /**
-     * Lets members measure round trips, report priorities and count all traffic as a sign of life. Without this call
-     * they behave toward each other as toward members of older releases.
+     * Lets members measure round trips, report priorities and count all traffic as proof that a peer is alive. Without
+     * this call they treat each other as members of older releases.
      */
     void measure()
     {
@@ -131,7 +131,7 @@ public final class SimNetwork extends SimPart
         return pipes;
     }
 
-    /** A member has started or died. Either way, it has no sessions with its peers. */
+    /** Records that a member has started or crashed. In both cases it has no sessions with its peers. */
     void onLife(final int memberId, final boolean isAlive)
     {
         if (keys != null)

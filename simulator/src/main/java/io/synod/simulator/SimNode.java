@@ -21,13 +21,13 @@ import io.synod.transport.aeron.Sleeper;
 final class SimNode extends SimPart implements LogClient.Owner
 {
     private static final long CLUSTER_ID = 7;
-    /** No sweep in any run: it would hide a missed wake-up. */
+    /** Long enough to disable the periodic sweep, which would hide a missed wake-up. */
     private static final long SWEEP_NS = 1L << 50;
-    /** Fewer than there are logs. */
+    /** The limit on concurrent campaigns. It is lower than the number of logs, so that runs reach it. */
     private static final int CAMPAIGNS = 2;
     private static final int STEPS_AT_ONCE = 3;
 
-    /** What runs in the process beside the members. */
+    /** A component that runs in the process in addition to the members. */
     interface Tenant
     {
         /** Runs before the members start. */
@@ -40,7 +40,7 @@ final class SimNode extends SimPart implements LogClient.Owner
     }
 
     final int memberId;
-    /** Null if each journal syncs alone. */
+    /** The disk with the shared write-ahead file; null if each journal is synced separately. */
     final NodeDisk disk;
     final SimClock clock;
     private final SimWire wire;
@@ -48,7 +48,6 @@ final class SimNode extends SimPart implements LogClient.Owner
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     /** Null while the node is down. */
     private SleepingReplicas replicas;
-    /** May be null. */
     private Tenant tenant;
     private long crashes;
     private long pausedUntilNs;

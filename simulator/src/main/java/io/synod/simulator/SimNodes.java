@@ -19,7 +19,7 @@ final class SimNodes
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
 
-    /** Without a write-ahead file, each journal syncs alone, and can crash alone. */
+    /** Without a write-ahead file, each journal is synced separately, and can crash separately. */
     SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)
     {
         this.events = events;

@@ -37,7 +37,7 @@ final class SimOperator
         return isAtWork;
     }
 
-    /** Whether it keeps asking leaders to admit a machine, or for a promotion that the quorums may never allow. */
+    /** Whether the operator keeps asking leaders to admit a machine, or for a promotion that may never be allowed. */
     boolean isAsking()
     {
         return (waiting | wanted & cluster.chosen.membership().learners()) != MemberSet.EMPTY;

@@ -81,7 +81,7 @@ public record SimOptions(
             false);
     }
 
-    /** As drawn, without any fault but the delays: a quiet run. */
+    /** Returns a copy without any faults except message delays. */
     public SimOptions withoutFaults()
     {
         return new SimOptions(
@@ -108,7 +108,10 @@ public record SimOptions(
             crashes, linkChanges, otherFaults, campaigns, maxClockRate, crashInside, newDisks, hasTimeServer);
     }
 
-    /** For one of several logs on the same nodes: other clients, and another seed with the same features. */
+    /**
+     * Returns a copy for one of several logs on the same nodes, with different clients and a different seed that
+     * selects the same features.
+     */
     SimOptions forLog(final int logId, final ClientOptions newClients)
     {
         return new SimOptions(

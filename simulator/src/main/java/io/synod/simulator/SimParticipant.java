@@ -17,7 +17,7 @@ interface SimParticipant
     /** Ends the fault phase: the client sends no new requests, and its links are healed. */
     void finish();
 
-    /** Whether it waits for nothing more after {@link #finish}. */
+    /** Whether the client has nothing left to wait for after {@link #finish}. */
     default boolean isSatisfied()
     {
         return true;

@@ -38,7 +38,7 @@ final class SimPipes extends SimPart
     private final Pipe[][] pipes;
     private final int[] lives;
     private final boolean[] isDown;
-    /** By receiver. */
+    /** The ledger of each receiver. */
     private final List<ByteLedger> ledgers;
     private final double loss;
     private final boolean hasBypass;
@@ -51,7 +51,7 @@ final class SimPipes extends SimPart
         private final BulkPacer pacer = new BulkPacer();
         private final long oneWayNs;
         private final long nsPerByte;
-        /** When the last frame in the stream has left the sender, and when it arrives. */
+        /** When the last frame in the stream leaves the sender, and when it arrives. */
         private long sentNs;
         private long arrivesNs;
         private boolean hasCarriedAccepts;
@@ -96,7 +96,7 @@ final class SimPipes extends SimPart
         }
     }
 
-    /** Takes a frame, or returns false if the queue is full or the receiver is down. */
+    /** Queues a frame, or returns false if the queue is full or the receiver is down. */
     boolean send(final int from, final int to, final byte[] frame)
     {
         final Pipe pipe = pipes[from][to];
@@ -169,7 +169,7 @@ final class SimPipes extends SimPart
         });
     }
 
-    /** A member has started or died: its streams begin again. */
+    /** Resets the streams of a member that has started or crashed. */
     void onLife(final int memberId, final boolean isAlive)
     {
         lives[memberId]++;

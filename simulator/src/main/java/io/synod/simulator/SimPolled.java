@@ -21,7 +21,7 @@ abstract class SimPolled extends SimPart implements SimParticipant
         clock = new SimClock(options, events, random);
     }
 
-    /** Polls it from now on, at about this interval. */
+    /** Starts polling the client, at about this interval. */
     final void pollEvery(final long pauseNs)
     {
         events.after(random.between(pauseNs / 2, 3 * pauseNs / 2), () ->
@@ -39,7 +39,7 @@ abstract class SimPolled extends SimPart implements SimParticipant
         }
     }
 
-    /** Does the work of the client. */
+    /** Runs one duty cycle of the client. */
     abstract void poll(long nowNs);
 
     @Override

@@ -32,7 +32,7 @@ public final class SimProcess
     private final Runnable onEnd;
     /** The actions that became due while the process was paused. */
     private final ArrayDeque<Runnable> late = new ArrayDeque<>();
-    /** Done when the program has ended. */
+    /** Completes when the program has finished. */
     private CompletableFuture<?> ending;
     private boolean isAlive = true;
     private long pausedUntilNs;
@@ -64,13 +64,11 @@ public final class SimProcess
 
     // Available to the program.
 
-    /** The log, with {@code submit}, {@code append} and {@code query}. */
     public ProgramLog log()
     {
         return log;
     }
 
-    /** Runs tasks in virtual time. */
     public ScheduledExecutorService executor()
     {
         return executor;
@@ -82,7 +80,6 @@ public final class SimProcess
         return clock::localNs;
     }
 
-    /** Random numbers, which the seed decides. */
     public Random random()
     {
         return random;

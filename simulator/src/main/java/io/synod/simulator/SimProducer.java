@@ -36,7 +36,7 @@ final class SimProducer extends SimPolled implements AckHandler
     private static final int MAX_PADDING = 4;
     private static final int MAX_RESENT = 20;
 
-    /** Null if it has no identity. */
+    /** The producer's name; null for an anonymous appender. */
     private final String name;
     private final boolean choosesEpochs;
     private final ProducerChecker checker;

@@ -13,7 +13,7 @@ final class SimProgram implements SimParticipant
     private final Application application;
     private final SimRandom random;
     private final SimClock clock;
-    /** Null before the first start, and between a death and the next one. */
+    /** Null before the first start, and between a crash and the next start. */
     private SimProcess process;
     private int asked;
     private boolean isCalm;

@@ -42,7 +42,7 @@ public final class SimRandom
         return choices[random.nextInt(choices.length)];
     }
 
-    /** A waiting time, from 0, with a memoryless distribution. */
+    /** An exponentially distributed waiting time with the given mean. */
     public long exponential(final long meanNs)
     {
         return (long)(-StrictMath.log1p(-random.nextDouble()) * meanNs);

@@ -47,7 +47,7 @@ final class SimReleases extends SimPart
         });
     }
 
-    /** A release is never withdrawn, even if the application has read less after a restart than before it. */
+    /** A release is never withdrawn, even if the application's read position is lower after a restart. */
     private void release(final int i, final long sequence)
     {
         if (sequence > 0)

@@ -32,7 +32,8 @@ public final class SimRun
     private final SimCluster cluster;
     private final SimRandom random;
     /**
-     * Backoffs are random, so candidates sometimes collide. A late leader is counted; one twice as late fails the run.
+     * Whether the election took longer than expected, because candidates with random backoffs sometimes collide. Such
+     * runs are only counted, but an election that takes twice as long fails the run.
      */
     private boolean isLeaderLate;
 
@@ -59,7 +60,10 @@ public final class SimRun
         return run(SimOptions.draw(seed), number -> true, null);
     }
 
-    /** Runs with given options and the planned faults that are kept, by number. {@code lines} may be null. */
+    /**
+     * Runs with the given options, and only the planned faults whose numbers {@code isKept} selects. {@code lines} may
+     * be null.
+     */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
         return run(options, isKept, lines, cluster -> {});
@@ -236,7 +240,10 @@ public final class SimRun
         isLeaderLate |= cluster.events.nowNs() > lateNs;
     }
 
-    /** Includes candidates outside the core, which may already be campaigning. */
+    /**
+     * The most slots that a new leader may have to recover. Includes candidates outside the core, which may already be
+     * campaigning.
+     */
     private long longestRecovery()
     {
         long last = 0;
@@ -331,7 +338,7 @@ public final class SimRun
             .sum();
     }
 
-    /** Whether some member leads: one outside the core may, if its links allow. */
+    /** Whether any member leads a quorum. The leader may be outside the core, if its links work. */
     private boolean hasLeader()
     {
         return cluster.members.stream().anyMatch(member -> member.leads() && member.isLeaderAlive());

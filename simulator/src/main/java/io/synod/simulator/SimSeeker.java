@@ -71,7 +71,7 @@ final class SimSeeker extends SimPolled
         links.pollReplies(answers);
         if (finder.isDone())
         {
-            // Links that lose single messages can make a member look too old.
+            // If links lose single messages, a member can appear too old for this request, and the result is null.
             if (finder.result() != null)
             {
                 check(finder.result());
@@ -123,7 +123,7 @@ final class SimSeeker extends SimPolled
         }
     }
 
-    /** Leaves, so that it takes no connection from the clients that must finish. */
+    /** Disconnects, so that this client does not occupy a connection that other clients need to finish. */
     @Override
     public void finish()
     {

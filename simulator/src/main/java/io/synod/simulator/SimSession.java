@@ -60,9 +60,9 @@ final class SimSession implements AckHandler
     private final ClientListener listener;
     private final ClientCore core;
     private final ReplyAdapter answers;
-    /** By request id. */
+    /** The offered commands, indexed by request id. */
     private final List<Request> requests = new ArrayList<>();
-    /** The numbers of the queries that have no answer, by their ids. */
+    /** The numbers of the unanswered queries, by query id. */
     private final Long2LongHashMap queries = new Long2LongHashMap(0);
     private final AnswerHandler queryHandler = new AnswerHandler()
     {

@@ -150,7 +150,7 @@ final class SimSnapshots extends SimPart
         return journal;
     }
 
-    /** A backup of the member as it is now; null if it cannot give one. */
+    /** Takes a backup of the member's current state. Returns null if the member cannot provide one. */
     DirectBuffer backUp(final EntryReader log, final boolean hasMachine)
     {
         final ExpandableArrayBuffer backup = new ExpandableArrayBuffer();
@@ -243,7 +243,7 @@ final class SimSnapshots extends SimPart
         return keeper.work(nowNs) + courier.work(nowNs) + (isAltered() ? workAsSyncer() : 0);
     }
 
-    /** A real syncer continues while the replica sleeps, and wakes it after each step with work. */
+    /** Does the work of the syncer thread, which keeps running while the replica sleeps and wakes it after any work. */
     private int workAsSyncer()
     {
         return journal.mapped().syncer().makeSegment(events.nowNs());
@@ -344,7 +344,7 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionKeeping(final long bytes)
         {
-            // Without altered limits, padding counts as log, because the pinned seeds were found that way.
+            // Unless limits were altered, padding counts as log data, because the pinned seeds depend on that.
             return isAltered() ? journal.mapped().positionKeeping(bytes) : tailPosition() - bytes;
         }
 

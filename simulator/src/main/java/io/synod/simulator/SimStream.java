@@ -60,7 +60,7 @@ final class SimStream
         inFlight.add(good);
     }
 
-    /** The next frame that has arrived, the same one until it is removed; null if there is none. */
+    /** Returns the next frame that has arrived, without removing it; null if there is none. */
     Frame arrived(final long nowNs)
     {
         final Frame first = inFlight.peek();

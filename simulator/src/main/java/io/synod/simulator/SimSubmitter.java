@@ -13,7 +13,7 @@ final class SimSubmitter extends SimUser
     private int offered;
     private int window;
 
-    /** A client that begins soon, and sends the commands in order; null stands for one that is left out. */
+    /** Creates a client that starts soon and sends the commands in order, skipping null ones. */
     SimSubmitter(
         final int client, final SimClients clients, final Application application, final List<byte[]> commands)
     {

@@ -22,7 +22,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
 
     private final int subscriberId;
     private final int maxRoom;
-    /** Null without a name. */
+    /** Null if the subscriber has no name. */
     private final SimPlace place;
     /** Null until a named subscriber has looked up its position. */
     private SubscriberCore core;
@@ -35,7 +35,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
         super(clients, random);
         this.subscriberId = subscriberId;
         maxRoom = random.pick(1, 4, 100);
-        // With a name it needs a second connection.
+        // A named subscriber needs a second connection.
         final ClientOptions all = options.clients();
         final boolean hasRoom = all.maxConnections() >= all.appenders() + 2 * all.subscribers();
         place = hasRoom && random.chance(0.5) ?

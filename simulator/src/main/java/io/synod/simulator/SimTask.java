@@ -13,9 +13,9 @@ import java.util.concurrent.TimeoutException;
 final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<V>
 {
     private final SimExecutor executor;
-    /** From start to start if positive, from end to start if negative; 0 if it runs once. */
+    /** The period: a fixed rate if positive, a fixed delay if negative, and 0 if the task runs once. */
     private final long periodNs;
-    /** On the clock of the process. */
+    /** When the task is due, on the clock of its process. */
     private long dueNs;
 
     SimTask(final SimExecutor executor, final Callable<V> task, final long dueNs, final long periodNs)

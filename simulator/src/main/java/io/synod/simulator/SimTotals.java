@@ -5,7 +5,7 @@ import java.util.Locale;
 
 import io.synod.annotation.Internal;
 
-/** Sums over many runs; one writer. */
+/** Totals over many runs. Only one thread may update them. */
 @Internal
 public final class SimTotals
 {
@@ -74,7 +74,7 @@ public final class SimTotals
         return virtualNs;
     }
 
-    /** Counts, rates a minute, and how much faster than real time each core was, given the real time taken. */
+    /** Formats the totals, the rates per minute, and the ratio of virtual time to real time per core. */
     public String describe(final double seconds, final int threads)
     {
         return String.format(

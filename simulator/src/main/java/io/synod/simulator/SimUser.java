@@ -34,7 +34,7 @@ abstract class SimUser extends SimPolled
         });
     }
 
-    /** Whether things may still fail. */
+    /** Whether client faults may still be injected. */
     boolean hasFaults()
     {
         return !isDone && options.clients().faults() > 0;

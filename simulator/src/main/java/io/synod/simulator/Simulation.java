@@ -14,13 +14,11 @@ public final class Simulation
     {
     }
 
-    /** As {@link SimRun#run(long)}. */
     public static SimReport run(final long seed)
     {
         return SimRun.run(seed);
     }
 
-    /** As {@link SimRun#run(SimOptions, IntPredicate, Consumer)}. */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
         return SimRun.run(options, isKept, lines);

@@ -52,7 +52,7 @@ public final class Trace
         return elections;
     }
 
-    /** The first line: the membership. It belongs to no member. */
+    /** Writes the first line, which describes the membership and belongs to no member. */
     void options(final Membership membership)
     {
         write(-1, "Options", "voters", membership.voters(), "learners", membership.learners(), "q1",
@@ -86,7 +86,7 @@ public final class Trace
         write(memberId, "Durable", "records", records);
     }
 
-    /** A record was appended: what the model calls an action of the acceptor. */
+    /** Traces an appended record, which corresponds to an action of the acceptor in the model. */
     void appended(final int memberId, final MemoryRecord record)
     {
         mix(record.ballot() * 31 + record.slot());
@@ -117,7 +117,7 @@ public final class Trace
         write(memberId, "Lead", "b", view.ledBallot(), "from", view.leaderChainFrom(), "fence", view.leaderFence());
     }
 
-    /** More slots are known to be decided than before. */
+    /** Traces an advance of the member's decided slot. */
     void decided(final int memberId, final Replica replica)
     {
         final Membership membership = replica.view().membership();

@@ -30,7 +30,7 @@ import io.synod.simulator.check.Violation;
 @Internal
 public final class WholeNodes
 {
-    /** In place of a node's id, for a client that runs on no node and reaches all of them. */
+    /** The node id of a client that runs on no node and reaches all of them. */
     public static final int OUTSIDE = -1;
     static final int MAIN_LOG = 0;
     static final long SECOND_NS = 1_000_000_000L;
@@ -84,7 +84,10 @@ public final class WholeNodes
         return ++incarnations;
     }
 
-    /** Begins a log whose founders have met. It has no members yet. The entry is null for the main log. */
+    /**
+     * Creates a log whose founders have found each other. It has no members yet. {@code entry} is null for the main
+     * log.
+     */
     SimCluster form(final int logId, final CatalogEntry entry, final Group founders)
     {
         final SimCluster log = addLog(logId, entry);
@@ -235,7 +238,7 @@ public final class WholeNodes
         }
     }
 
-    /** Returns what the healed nodes have yet to achieve; empty if nothing. */
+    /** Describes what the healed nodes have yet to achieve; empty if they have settled. */
     private String lack()
     {
         if (operator.isBusy || checker.entries.isEmpty())
@@ -269,7 +272,7 @@ public final class WholeNodes
             {
                 return "node " + node.id + " has the directories " + node.ids() + " and " + node.salvage.leftovers();
             }
-            // Zones come before an even load.
+            // Spreading replicas over zones has priority over an even load.
             if (node.site == null && MemberSet.contains(voters, node.id) && replicas[node.id] < most - 1)
             {
                 return "the replicas are uneven: " + Arrays.toString(replicas);

@@ -61,7 +61,7 @@ public final class WideAreaRun
         return run(seed, null);
     }
 
-    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final WideAreaRun run = new WideAreaRun(seed, lines);
@@ -124,7 +124,7 @@ public final class WideAreaRun
             .max().orElseThrow();
     }
 
-    /** The load goes on while the member is away, and while it begins to catch up. */
+    /** Restarts one member. The load continues while the member is down, and while it begins to catch up. */
     private void restartOne()
     {
         final SimMember away = cluster.member(random.between(0, options.memberCount() - 1));

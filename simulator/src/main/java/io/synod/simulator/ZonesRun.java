@@ -52,7 +52,7 @@ public final class ZonesRun
         return run(seed, null);
     }
 
-    /** Runs a seed, and gives its trace to {@code lines} unless that is null. */
+    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
     static SimReport run(final long seed, final Consumer<String> lines)
     {
         final SimRandom random = new SimRandom(seed, "zones");

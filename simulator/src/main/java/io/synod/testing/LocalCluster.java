@@ -118,7 +118,7 @@ public final class LocalCluster implements AutoCloseable
         return nodes.length;
     }
 
-    /** Returns the members, as {@link SynodClient#builder} takes them. */
+    /** Returns the member list for {@link SynodClient#builder}. */
     public String members()
     {
         return members;

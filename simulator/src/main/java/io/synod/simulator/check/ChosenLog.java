@@ -28,7 +28,10 @@ public final class ChosenLog
     {
     }
 
-    /** A membership, and the slot of the entry that made it; 0 for the first one, whose incarnations are not known. */
+    /**
+     * A membership, and the slot of the entry that established it. The initial membership has slot 0, and its
+     * incarnations are unknown.
+     */
     private record Change(long slot, Group group)
     {
         boolean names(final int memberId, final long digest)
@@ -53,7 +56,7 @@ public final class ChosenLog
         changes.add(new Change(0, new Group(membership)));
     }
 
-    /** A member has accepted, durably or not yet. */
+    /** Records that a member has accepted a value, which need not be durable yet. */
     public void onAccept(final long ballot, final long slot, final long originBallot)
     {
         final long before = values.get(key(ballot, slot));
@@ -115,13 +118,13 @@ public final class ChosenLog
         return changes.get(i);
     }
 
-    /** A member has accepted durably, in its chain. */
+    /** Records that a member has durably accepted a value as part of its chain. */
     public void onVote(final int memberId, final long ballot, final long slot, final long originBallot)
     {
         onVote(memberId, 0, ballot, slot, originBallot);
     }
 
-    /** As above, for a member that may have replaced another one with the same id. */
+    /** Records a vote of a member that may have replaced an earlier member with the same id. */
     public void onVote(
         final int memberId, final long digest, final long ballot, final long slot, final long originBallot)
     {
@@ -140,7 +143,7 @@ public final class ChosenLog
         }
     }
 
-    /** A member has learned that a slot is decided. */
+    /** Checks that a slot that a member has learned to be decided is chosen, with the same value. */
     public void onDecided(final int memberId, final long slot, final long originBallot)
     {
         Violation.check(chosenOrigin.get(slot) != Ballot.NONE, "I9", "decided before chosen", memberId, slot);
@@ -155,7 +158,7 @@ public final class ChosenLog
         return decidedThrough;
     }
 
-    /** A leader has decided a slot from the votes of its ballot. */
+    /** Checks that a quorum has voted at the leader's ballot for a slot that the leader has decided. */
     public void onLeaderDecided(final long ballot, final long slot)
     {
         final Membership membership = before(slot).group().membership();
@@ -165,7 +168,10 @@ public final class ChosenLog
             "I7", "decided without a quorum of exactly this ballot", ballot, slot, count);
     }
 
-    /** A member begins to lead. Its chain begins at {@code firstUndecided}; the fence is the last recovered slot. */
+    /**
+     * Checks that a new leader has recovered every value chosen at a lower ballot. The leader's chain begins at
+     * {@code firstUndecided}, and {@code fence} is its last recovered slot.
+     */
     public void onLead(final long ballot, final long firstUndecided, final long fence)
     {
         for (long slot = firstUndecided; slot <= chosenThrough; slot++)
@@ -248,7 +254,9 @@ public final class ChosenLog
             chosenOrigin.get(slot));
     }
 
-    /** Begins with what another log has chosen, before a {@link #restore}. The other log continues separately. */
+    /**
+     * Copies the chosen values of another log, in preparation for a {@link #restore}. The other log is not affected.
+     */
     public void copy(final ChosenLog other)
     {
         chosenOrigin.putAll(other.chosenOrigin);

@@ -23,7 +23,7 @@ public final class ClientChecker
         this.order = order;
     }
 
-    /** A client sends a command, for the first time or again. */
+    /** Records that a client sends or resends a command. */
     public void onSent(final long sessionId, final long requestId, final DirectBuffer buffer, final int offset)
     {
         final long command = order.numberOf(sessionId, requestId, buffer, offset);
@@ -47,7 +47,7 @@ public final class ClientChecker
         Violation.check(!sessionsEnded.contains(sessionId), "I14", "a session that has ended begins again", sessionId);
     }
 
-    /** A client was told that its session is not open. */
+    /** Checks that a session is closed in the log, when its client is notified that it has ended. */
     public void onSessionEnded(final long sessionId)
     {
         sessionsEnded.add(sessionId);

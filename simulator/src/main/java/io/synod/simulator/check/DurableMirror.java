@@ -71,7 +71,7 @@ final class DurableMirror
         skipThrough(slot);
     }
 
-    /** A slot that is known to be decided needs no vote: the chain goes on after it. */
+    /** Skips slots that are known to be decided, because they need no vote. The chain continues after them. */
     private void skipThrough(final long slot)
     {
         chainFrom = Math.max(chainFrom, slot + 1);

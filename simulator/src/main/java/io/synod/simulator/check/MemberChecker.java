@@ -15,13 +15,13 @@ import io.synod.replica.ReplicaView;
 /** Checks one member, across all its restarts. */
 public final class MemberChecker
 {
-    /** Told when a member begins to lead. */
+    /** Notified when a member becomes leader. */
     public interface LeadListener
     {
         void onLead(int memberId, ReplicaView view);
     }
 
-    /** No member starts more often than this. */
+    /** An upper bound on the number of times that a member starts. */
     private static final long MAX_RUNS = 1 << 20;
 
     private final LeadListener leads;
@@ -40,8 +40,8 @@ public final class MemberChecker
     private long ledBefore;
 
     /**
-     * Creates a checker for a member that has not started yet. All members share {@code runOfBallot}, which records
-     * between which two restarts of its owner each ballot was used.
+     * Creates a checker for a member that has not started yet. All members share {@code runOfBallot}, which records in
+     * which run of its owner (from one start to the next crash) each ballot was used.
      */
     public MemberChecker(
         final int memberId,
@@ -53,7 +53,9 @@ public final class MemberChecker
         this(memberId, 0, 0, chosen, order, runOfBallot, leads);
     }
 
-    /** As above, for a replacement member. {@code incarnation} is the number of earlier members with this id. */
+    /**
+     * Creates a checker for a replacement member. {@code incarnation} is the number of earlier members with this id.
+     */
     public MemberChecker(
         final int memberId,
         final int incarnation,
@@ -130,7 +132,7 @@ public final class MemberChecker
         ledBefore = 0;
     }
 
-    /** A step of the member is over. */
+    /** Checks the member's state after each step. */
     public void onStep(final Replica replica, final MemoryJournal journal)
     {
         final ReplicaView view = replica.view();
@@ -187,13 +189,15 @@ public final class MemberChecker
         order.onPositions(memberId, decided, replica.positions());
     }
 
-    /** The member stops, because it was removed. */
+    /** Checks that a member that stops because of its removal has really been removed. */
     public void onDismissed()
     {
         Violation.check(!chosen.names(memberId, digest), "I17", "stops though it is a member", memberId);
     }
 
-    /** The member sends a prepare or an accept, or leads. */
+    /**
+     * Called when the member sends a prepare or an accept, or leads. Its own promise for the ballot must be durable.
+     */
     public void usesBallot(final long ballot)
     {
         Violation.check(mirror.promisedBallot() >= ballot, "I6", "a ballot used before its own promise is durable",
@@ -224,7 +228,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /** The member acknowledges its chain through {@code acceptedThrough}, which must be durable. */
+    /** Checks that the chain that the member acknowledges is durable through {@code acceptedThrough}. */
     public void onSendAccepted(final long ballot, final long acceptedThrough)
     {
         Violation.check(mirror.acceptedThroughAt(ballot) >= acceptedThrough, "I6",
@@ -232,7 +236,7 @@ public final class MemberChecker
         vouchedPromise = Math.max(vouchedPromise, ballot);
     }
 
-    /** The member acknowledges its chain through {@code acceptedThrough}, which must all be readable. */
+    /** Checks that the chain that the member acknowledges is readable through {@code acceptedThrough}. */
     public void onVouched(final long ballot, final long acceptedThrough, final Journal journal)
     {
         if (ballot != mirror.chainBallot())

@@ -42,7 +42,7 @@ public final class OrderChecker
     private final ProducerChecker producers = new ProducerChecker();
     private long slots;
     private long lastTimeNs = Long.MIN_VALUE;
-    /** Whether each command begins with a number that no other has. */
+    /** Whether each command begins with a unique number. */
     private final boolean isNumbered;
 
     /** Creates a checker for commands that each begin with a unique number. */
@@ -63,7 +63,7 @@ public final class OrderChecker
         return isNumbered ? buffer.getLong(offset) : sessionId << 32 | requestId;
     }
 
-    /** A member has decided the slot of a record that it holds; only the first to do so adds it. */
+    /** Adds a decided record to the order, unless another member has already decided its slot. */
     public void onDecided(final MemoryRecord record)
     {
         if (record.slot() <= slots)
@@ -91,12 +91,14 @@ public final class OrderChecker
             case EntryKind.SUBSCRIPTION -> positions.onDecided(record);
             default ->
             {
-                // Nothing that clients see.
+                // Other entries are invisible to clients.
             }
         }
     }
 
-    /** Begins with what another log has decided, before a {@link #restore}. The other log continues separately. */
+    /**
+     * Copies the decided records of another log, in preparation for a {@link #restore}. The other log is not affected.
+     */
     public void copy(final OrderChecker other)
     {
         decided.addAll(other.decided);
@@ -144,7 +146,7 @@ public final class OrderChecker
         }
     }
 
-    /** A member's table of sessions, when it has decided up to a slot. */
+    /** Checks a member's session table after it has decided up to {@code slot}. */
     public void onSessions(final int memberId, final long slot, final SessionTable sessions)
     {
         if (onDigest(memberId, slot, sessions.digest()) && slot == slots)
@@ -153,7 +155,7 @@ public final class OrderChecker
         }
     }
 
-    /** A member's positions of named subscriptions, when it has decided up to a slot. */
+    /** Checks a member's positions of named subscriptions after it has decided up to {@code slot}. */
     public void onPositions(final int memberId, final long slot, final SavedPositions table)
     {
         positions.onTable(memberId, slot, slot == slots, table);
@@ -169,7 +171,10 @@ public final class OrderChecker
         return positions;
     }
 
-    /** The digest of a member's sessions, when it has decided up to a slot. Returns whether it is the first there. */
+    /**
+     * Checks that all members have the same session digest at {@code slot}. Returns whether this member is the first to
+     * report one.
+     */
     public boolean onDigest(final int memberId, final long slot, final long digest)
     {
         final Long before = digests.putIfAbsent(slot, digest);
@@ -189,7 +194,7 @@ public final class OrderChecker
             slot, sessionId, last));
     }
 
-    /** A client was told that a command, given by its number that is unique in the run, is done. */
+    /** Checks that an acknowledged command, identified by its unique number, is in the log at that sequence. */
     public void onAcknowledged(final long command, final long sequence)
     {
         Violation.check(sequence >= 1 && sequence <= commands.size(), "I14", "acknowledged but not in the order",

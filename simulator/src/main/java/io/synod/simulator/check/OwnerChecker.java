@@ -9,12 +9,12 @@ import java.util.Set;
 import io.synod.memory.MemoryRecord;
 
 /**
- * Only its owner moves or removes a named subscription, and only an administrator takes it from its owner (I15). One
- * name in a run has owners.
+ * Checks that only its owner moves or removes a named subscription, and that only an administrator reassigns it (I15).
+ * In each run, only one subscription has owners.
  */
 public final class OwnerChecker
 {
-    /** The name that may have an owner. */
+    /** The name of the subscription that may have an owner. */
     public static final String NAME = "owned";
 
     private record Proposed(long slot, long ballot)
@@ -22,19 +22,22 @@ public final class OwnerChecker
     }
 
     private final Map<Proposed, String> clients = new HashMap<>();
-    /** The clients to which an administrator has assigned the name, and those whose assignment is in the log. */
+    /**
+     * The clients to which an administrator has assigned the subscription. {@code served} has those whose assignment is
+     * in the log.
+     */
     private final Set<String> heirs = new HashSet<>();
     private final Set<String> served = new HashSet<>();
     private String owner = "";
     private boolean exists;
 
-    /** An administrator asks to give the name to a client that has never had it. */
+    /** Records that an administrator asks to assign the subscription to a client that has never owned it. */
     public void onAssigning(final String heir)
     {
         heirs.add(heir);
     }
 
-    /** A leader has proposed a move or removal for a client that is no administrator. */
+    /** Records that a leader has proposed a move or removal for a client that is not an administrator. */
     public void onProposed(final long slot, final long ballot, final String client)
     {
         clients.put(new Proposed(slot, ballot), client);

@@ -31,7 +31,7 @@ public final class PositionChecker
         return owners;
     }
 
-    /** The first member has decided an entry that moves or removes a position. */
+    /** Applies a newly decided entry that moves or removes a position. */
     void onDecided(final MemoryRecord record)
     {
         final long nextSequence = SubscriptionDescriptor.nextSequence(record.body(), 0);
@@ -66,7 +66,7 @@ public final class PositionChecker
         return new String(bytes, StandardCharsets.US_ASCII);
     }
 
-    /** A member's table, when it has decided up to a slot. */
+    /** Checks a member's table of positions after it has decided up to {@code slot}. */
     void onTable(final int memberId, final long slot, final boolean isNewest, final SavedPositions table)
     {
         final Long before = digests.putIfAbsent(slot, table.digest());

@@ -15,8 +15,8 @@ import io.synod.protocol.EntryKind;
 import io.synod.session.ProducerState;
 
 /**
- * Checks producers (I22) and atomic appends (I23) in the decided log. It counts each name's numbers itself, from the
- * contents of the commands, and compares that with what leaders write and clients are told.
+ * Checks producers (I22) and atomic appends (I23) in the decided log. It derives each producer's numbers from the
+ * contents of the commands, and compares them with what leaders write and what clients receive.
  */
 public final class ProducerChecker
 {
@@ -156,7 +156,9 @@ public final class ProducerChecker
         bySequence.put(sequence, new Stored(name.holder().name(), name.lastNumber));
     }
 
-    /** A producer was told that a number is in the log; the sequence is 0 if that is forgotten. */
+    /**
+     * Checks that an acknowledged number is in the log. {@code sequence} is 0 if the log no longer knows the sequence.
+     */
     public void onAcknowledged(final String name, final long number, final long sequence)
     {
         Violation.check(sequence == 0 ? number <= names.get(name).highestNumber :
@@ -176,7 +178,7 @@ public final class ProducerChecker
         Violation.check(isFenced, "I22", "a producer is fenced, but nobody has replaced it", instance, epoch);
     }
 
-    /** A producer was told that the log does not know its numbers. */
+    /** Checks that a producer's name has expired, when the log reports that it does not know the producer's numbers. */
     public void onForgotten(final String name)
     {
         Violation.check(names.get(name).hasEverExpired, "I22", "a name is forgotten before it expires");

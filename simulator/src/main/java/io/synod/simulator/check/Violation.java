@@ -8,7 +8,7 @@ public final class Violation extends RuntimeException
 
     private final String invariant;
 
-    /** The invariant is named as in {@code docs/internals/protocol-invariants.md} 9. */
+    /** {@code invariant} is a name from section 9 of {@code docs/internals/protocol-invariants.md}. */
     public Violation(final String invariant, final String message)
     {
         super(invariant + ": " + message);
