@@ -27,7 +27,7 @@ public final class Assignment
 {
     private final int partition;
     private final int logId;
-    /** Null without a group, like the lease. */
+    /** Null if the consumer has no group; so is the lease. */
     private final Offsets offsets;
     private final HeldLease lease;
     private final long fencingToken;
@@ -39,11 +39,11 @@ public final class Assignment
     private volatile long storedVersion;
     private final AtomicBoolean isResumeRequested = new AtomicBoolean();
     private volatile boolean isRevoked;
-    /** Whether the partition's subscription has to be opened again at the offset. */
+    /** Whether the partition's subscription must be reopened at the offset. */
     private boolean isMoved = true;
     private boolean isSought;
 
-    /** The errors may return to an earlier value while a later one is being stored, so they have a version. */
+    /** The errors have a version, because they may return to an earlier value while a later value is being stored. */
     record Errors(PartitionErrors value, long version)
     {
     }
@@ -86,8 +86,8 @@ public final class Assignment
     }
 
     /**
-     * Returns the sequence of the next record to deliver. A record is passed when its handler has returned, or the
-     * error policy has dealt with it.
+     * Returns the sequence of the next record to deliver. It advances when a record's handler has returned, or the
+     * error policy has dealt with the record.
      *
      * @return 0 if the consumer starts at the oldest retained record, and has not yet found it.
      */
@@ -177,7 +177,7 @@ public final class Assignment
         return offsets;
     }
 
-    /** The current offset has more to check than a bare sequence. */
+    /** Prefers the current offset if it has this sequence, because its timestamp allows a stricter validity check. */
     private GroupOffset offsetAt(final long sequence)
     {
         final GroupOffset current = offset();
@@ -189,7 +189,7 @@ public final class Assignment
         return logId;
     }
 
-    /** Continues the counts of earlier owners. Their failure is withdrawn, because this owner tries again. */
+    /** Continues the error counts of earlier owners. Clears their failure, because this owner retries the record. */
     void inherit(final PartitionErrors stored)
     {
         errors = new Errors(stored, 0);
@@ -214,7 +214,7 @@ public final class Assignment
         return errors.value.failure();
     }
 
-    /** Empty if the cluster has the current errors. */
+    /** Returns the errors that still have to be stored; empty if the cluster has the current ones. */
     Optional<Errors> unstoredErrors()
     {
         return Optional.of(errors).filter(current -> current.version != storedVersion);
@@ -240,7 +240,9 @@ public final class Assignment
         return offset.getAcquire();
     }
 
-    /** The group whose stored offset the consumer started at; empty if it has no group, or has moved by a seek. */
+    /**
+     * The group whose stored offset the consumer started from; empty if it has no group, or has called {@code seek}.
+     */
     Optional<String> groupOfOffset()
     {
         return offsets == null || isSought ? Optional.empty() : Optional.of(offsets.keys().group());
@@ -256,7 +258,7 @@ public final class Assignment
         isMoved = false;
     }
 
-    /** The record with this sequence is the next, although earlier ones may have been left out. */
+    /** Moves the offset to this sequence, which may skip sequences that were not delivered. */
     void advanceTo(final long sequence)
     {
         offset.setRelease(offsetAt(sequence));

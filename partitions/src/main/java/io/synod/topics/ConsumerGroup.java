@@ -129,7 +129,7 @@ public final class ConsumerGroup
         final int partitions = topic.allPartitions().length;
         for (final StoredGroups.Entry entry : read("reset").offsets())
         {
-            // An unfinished growth leaves offsets for partitions that are not in use yet.
+            // An unfinished addition of partitions leaves offsets for partitions that are not in use yet.
             final Optional<Start> unread = entry.partition() < partitions ? unreadFrom(entry) : Optional.empty();
             if (unread.isPresent())
             {
@@ -149,7 +149,7 @@ public final class ConsumerGroup
         }
     }
 
-    /** Checks an offset as a consumer would. Empty if it is valid. */
+    /** Checks an offset as a consumer would. Returns where to resume, or empty if the offset is to be kept. */
     private Optional<Start> unreadFrom(final StoredGroups.Entry entry) throws InterruptedException
     {
         final OrderedLog log = topic.partitionLog(entry.partition());
@@ -207,8 +207,8 @@ public final class ConsumerGroup
     }
 
     /**
-     * Stores the start for all partitions at once, so that it does not depend on when a consumer claims them. In a
-     * group that has begun, the start does not apply to added partitions.
+     * Stores the start offsets of all partitions at once, so that they do not depend on when a consumer claims each
+     * partition. In an existing group, the start does not apply to added partitions.
      */
     void createIfAbsent(final Start start) throws InterruptedException
     {
@@ -234,7 +234,7 @@ public final class ConsumerGroup
             }
             if (!added.isEmpty())
             {
-                // Another consumer may have begun the group meanwhile, before these partitions were added.
+                // Another consumer may have created the group meanwhile, before these partitions were added.
                 steps.add(0, Txn.when(keys.hasNoOffsets()).then(added.toArray(Op[]::new)));
             }
             try (Store store = Store.on(topic.groupsLog()))

@@ -32,7 +32,7 @@ public final class ConsumerOptions
     private Duration commitInterval = Duration.ofSeconds(1);
     private AssignmentListener listener = NO_LISTENER;
     private ErrorPolicy errorPolicy = ErrorPolicy.stop();
-    /** Null if the consumer fails instead. */
+    /** Where to continue if retention has deleted the next record; null if the consumer fails instead. */
     private Start startWhenOvertaken;
     private int threads = 1;
     private int maxBatch = 500;
@@ -145,7 +145,7 @@ public final class ConsumerOptions
 
     /**
      * Sets where the consumer continues if retention has deleted its next record. It logs and counts the records that
-     * it passes. By default it skips nothing, and fails with {@link PartitionException}.
+     * it skips. By default it skips nothing, and fails with {@link PartitionException}.
      *
      * @param newStart {@link Start#beginning} for the oldest retained record, or {@link Start#now} for the end of the
      *                 partition.

@@ -15,8 +15,9 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 
 /**
- * Opens the consumers of a listener, one for each thread. In a group, each is a member with its own lease, so a
- * partition moves between threads exactly as it does between processes. Without a group, they take turns by number.
+ * Opens the consumers of a listener, one for each thread. In a group, each consumer is a member with its own lease, so
+ * a partition moves between threads exactly as it does between processes. Without a group, the partitions are assigned
+ * to the threads round-robin.
  */
 final class Consumers
 {
@@ -76,7 +77,7 @@ final class Consumers
         }
     }
 
-    /** The beginning needs no lookup, so a partition without a leader can be read. */
+    /** Starting at the beginning needs no lookup, so a consumer can open even if a partition has no leader. */
     private static List<GroupOffset> offsetsOf(final Topic topic, final Start start) throws InterruptedException
     {
         return start.kind() != Start.Kind.BEGINNING ? topic.offsetsOf(topic.allPartitions(), start) :
@@ -84,7 +85,7 @@ final class Consumers
             .mapToObj(each -> GroupOffset.of(topic.partitionLog(each).logId(), GroupKeys.BEGINNING)).toList();
     }
 
-    /** A simulation has many failures, and logs none. */
+    /** Opens a consumer for a simulation. It does not log failures, because a simulation has too many. */
     static TopicConsumer simulated(
         final Topic topic, final Store store, final ConsumerOptions options, final Delivery<?> delivery)
     {
@@ -92,7 +93,10 @@ final class Consumers
         return TopicConsumer.open(topic, readers, new GroupMember(topic, store, options, readers));
     }
 
-    /** Unlike a close, it commits what is finished even if a handler never returns. */
+    /**
+     * Closes consumers when the JVM exits. Unlike a normal close, commits finished records even if a handler never
+     * returns.
+     */
     static void closeAtExit(final List<TopicConsumer> consumers)
     {
         final long deadlineNs = System.nanoTime() + EXIT_NS;

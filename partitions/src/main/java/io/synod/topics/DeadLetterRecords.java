@@ -24,7 +24,7 @@ final class DeadLetterRecords
     private static final int SHORT_MESSAGE_LENGTH = 100;
     private static final int MAX_TRACE_LENGTH = 4000;
 
-    /** The headers that a dead letter gains, from most to none. */
+    /** How many headers are added to a dead letter, from all to none. */
     private enum Detail
     {
         ALL, NO_TRACE, ORIGIN, NONE
@@ -47,7 +47,7 @@ final class DeadLetterRecords
     private static CompletableFuture<Long> append(
         final OrderedLog log, final RecordFormat original, final DeadLetter letter, final Detail detail)
     {
-        // A record that fails again after it was sent back describes only its last failure, and does not keep growing.
+        // Drop the headers of earlier failures, so that a record that is resent and fails again does not keep growing.
         final List<RecordFormat.Field> headers = new ArrayList<>(original.headers());
         headers.removeIf(header -> header.name().startsWith(PREFIX));
         if (detail != Detail.NONE)
@@ -88,7 +88,7 @@ final class DeadLetterRecords
         }
     }
 
-    /** A command that is not a record becomes the value. */
+    /** Decodes the failed record. A command that is not a record becomes the value of a new record. */
     private static RecordFormat originalOf(final DeadLetter letter)
     {
         final byte[] command = letter.command();

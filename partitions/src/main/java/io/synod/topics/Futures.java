@@ -13,10 +13,10 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.support.Causes;
 
-/** Waiting for the cluster, and the failures that result. */
+/** Helpers that wait for the cluster's responses, and convert the failures. */
 final class Futures
 {
-    /** The limit of a blocking request, as for {@link OrderedLog#subscribe(Start, CommandHandler)}. */
+    /** The timeout of a blocking request, as for {@link OrderedLog#subscribe(Start, CommandHandler)}. */
     static final long TIMEOUT_S = 30;
 
     private Futures()

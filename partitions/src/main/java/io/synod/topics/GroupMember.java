@@ -37,12 +37,10 @@ import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.PartitionErrors;
 
 /**
- * A consumer's part in its group: it holds a lease, and claims and releases partitions. The polling thread calls
- * {@link #work}, which never blocks and has at most one request in flight. The store's thread renews the lease,
- * commits offsets and watches for a stalled application.
- * <p>
- * If the outcome of a request is unknown, the member ends its lease and joins again. That deletes all its keys, so it
- * never has to find out which of them exist.
+ * A consumer's membership in its group: it holds a lease, and claims and releases partitions. The polling thread calls
+ * {@link #work}, which never blocks and has at most one request in flight. The store's thread renews the lease, commits
+ * offsets and watches for a stalled application. <p> If the outcome of a request is unknown, the member ends its lease
+ * and joins again. Ending the lease deletes all of the member's keys, so it never has to find out which of them exist.
  */
 final class GroupMember
 {
@@ -62,13 +60,13 @@ final class GroupMember
     private volatile HeldLease lease;
     private volatile boolean isRebalanceDue;
 
-    /** Completes with what the polling thread does next; null if no request is in flight. */
+    /** Completes with the action that the polling thread runs next; null if no request is in flight. */
     private CompletableFuture<Runnable> request;
     private long notBeforeNs;
-    /** The number of partitions that the member divides. */
+    /** The number of partitions that the member divides among the consumers. */
     private int partitionCount;
 
-    // These belong to the store's thread.
+    // Only the store's thread uses these fields.
     private CompletableFuture<Void> periodicCommit = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> report = CompletableFuture.completedFuture(null);
     private long seenProgress;
@@ -250,7 +248,10 @@ final class GroupMember
         }
     }
 
-    /** The group may have begun while these partitions were being added, and then has no offsets for them. */
+    /**
+     * Starts added partitions at their first record. A group that was created while they were being added has no
+     * offsets for them.
+     */
     private Stream<Op> startAdded(final List<Integer> partitions)
     {
         final int initial = topic.initialPartitions();
@@ -336,7 +337,7 @@ final class GroupMember
         return readers.assignments().stream().filter(each -> !each.isCommitted() && each.isHeld()).toList();
     }
 
-    /** A commit includes the errors, but a partition that is failing has no new offset to commit. */
+    /** Stores the errors separately, because a failing partition has no new offset whose commit would include them. */
     private void reportErrors()
     {
         if (report.isDone())
@@ -368,7 +369,8 @@ final class GroupMember
     /** Commits for the last time, and leaves the group. */
     void close()
     {
-        // The store would end the lease too, but later requests of the caller could overtake that.
+        // End the lease explicitly. Closing the store would end it too, but the caller's next requests could overtake
+        // that.
         final HeldLease last = lease;
         try (store; live; last)
         {

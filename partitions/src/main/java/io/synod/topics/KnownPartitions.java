@@ -23,22 +23,22 @@ import io.synod.failure.SynodFailure;
 import io.synod.topics.format.TopicLogs;
 
 /**
- * The partitions of an open topic. While the topic is in use, its callers look partition 0 up in the catalog every few
- * seconds, and so learn of added partitions. That needs no thread, and does not wake the topic's logs. Thread-safe.
+ * The partitions of an open topic. While the topic is in use, its callers look up partition 0 in the catalog every few
+ * seconds, and so learn of added partitions. This needs no thread, and does not wake the topic's logs. Thread-safe.
  */
 final class KnownPartitions
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** For each lookup, so that an unavailable catalog delays a producer only once. */
+    /** The wait applies once per lookup, so that an unavailable catalog delays a producer only once. */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** What the catalog said at or after a time. The list only grows from one state to the next. */
+    /** The catalog's response to a request sent at {@code askedNs}. The list of logs only grows between states. */
     private record State(TopicInfo info, List<OrderedLog> logs, long askedNs)
     {
     }
 
-    /** The future never fails. */
+    /** A lookup in the catalog. {@code end} never fails. */
     private record Lookup(long startNs, CompletableFuture<Void> end)
     {
     }
@@ -49,7 +49,7 @@ final class KnownPartitions
     private final boolean mayBlock;
     private final AtomicReference<State> state;
     private final AtomicReference<Lookup> lookup;
-    /** Why the last lookup has failed, if waiting does not help; otherwise null. */
+    /** The cause of the last lookup's failure, if it is permanent; otherwise null. */
     private volatile Throwable failure;
 
     KnownPartitions(final NamedLogs logs, final TopicInfo info, final List<OrderedLog> partitions, final long askedNs)
@@ -113,7 +113,7 @@ final class KnownPartitions
         }
     }
 
-    /** Looks for a partition that the caller may have learned of elsewhere. */
+    /** Refreshes the list if it lacks this partition, which the caller may have learned of elsewhere. */
     void lookFor(final int partition)
     {
         if (partition >= logs().size() && partition < TopicLogs.MAX_PARTITIONS)
@@ -167,7 +167,9 @@ final class KnownPartitions
         return TopicLogs.partitionsOf(first) > 0 && TopicLogs.topicIdOf(first).equals(Integer.toString(info().id()));
     }
 
-    /** The topic's logs report a closed client and a restored cluster themselves. */
+    /**
+     * Whether a failure is permanent. Ignores a closed client and a restored cluster, which the topic's logs report.
+     */
     private static boolean isLasting(final Throwable thrown)
     {
         return SynodException.failureOf(thrown).map(SynodFailure::reason)
@@ -187,7 +189,7 @@ final class KnownPartitions
             });
     }
 
-    /** Lookups may overtake each other. */
+    /** Returns the newer state, because the responses to lookups may arrive out of order. */
     private static State newer(final State old, final State found)
     {
         final int growth = found.info.partitions() - old.info.partitions();

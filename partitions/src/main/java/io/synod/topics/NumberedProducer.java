@@ -60,7 +60,7 @@ public final class NumberedProducer<T> implements AutoCloseable
     static <T> NumberedProducer<T> open(final Topic topic, final String name, final Producer<T> encoder)
         throws InterruptedException
     {
-        // A missing right to read must show now, and not only after the first crash.
+        // Check the right to read now. Otherwise its absence would be noticed only after the first crash.
         topic.await(topic.partitionLog(0)::endSequence, "read the " + topic + " for a numbered producer");
         final PartitionProducers partitions = new PartitionProducers(topic, name);
         try
@@ -144,8 +144,9 @@ public final class NumberedProducer<T> implements AutoCloseable
     }
 
     /**
-     * A number that may have been sent before goes to the same partition as then. A new one starts to use added
-     * partitions only when all earlier numbers are stored, so the highest mark tells how to treat each of them.
+     * Chooses the partition count for a record. A number that may have been sent before must go to the same partition
+     * again. New numbers start to use added partitions only when all earlier numbers are stored, so the highest mark
+     * determines the partition count of every number that may be resent.
      */
     private ProducerMark markOf(final long number) throws InterruptedException
     {
@@ -192,7 +193,7 @@ public final class NumberedProducer<T> implements AutoCloseable
             throw new IllegalArgumentException("number " + mark.number() + " was in use before partition " +
                 record.partition().getAsInt() + " was added: a number must always stand for the same record");
         }
-        // The numbers may be multiples of the number of partitions.
+        // Hash the number, because the application's numbers may all be multiples of the partition count.
         return record.partition().orElseGet(() -> Murmur2.partitionOf(
             record.key() != null ? record.key() : RecordFormat.utf8(Long.toString(mark.number())), mark.partitions()));
     }

@@ -19,7 +19,7 @@ record Offsets(Store store, GroupKeys keys)
 {
     private record Update(Assignment assignment, Optional<GroupOffset> offset, Optional<Assignment.Errors> errors)
     {
-        /** Reads the errors after the offset, so that they count every record that the offset has passed. */
+        /** Reads the errors after the offset was read, so that they include every record before that offset. */
         static Update of(final Assignment assignment, final GroupOffset offset)
         {
             return new Update(assignment, Optional.ofNullable(offset), assignment.unstoredErrors());

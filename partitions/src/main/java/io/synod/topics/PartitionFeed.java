@@ -25,12 +25,12 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 
-/** Reads the commands of one assignment from its offset on, and keeps them until they are passed. */
+/** Reads the commands of one assignment from its offset on, and buffers them until the offset moves past them. */
 final class PartitionFeed implements CommandHandler
 {
-    /** No log gets this long, so a seek to such a sequence is meant to pause the partition. */
+    /** No log reaches this sequence, so a seek to it or beyond is meant to pause the partition. */
     private static final long PAUSE = 1L << 56;
-    /** A fetch ends when it has this many bytes, which it checks after each step of so many commands. */
+    /** A fetch stops once it has read this many bytes. It checks after every {@link #FETCH_STEP} commands. */
     private static final long MAX_FETCH_BYTES = 4 << 20;
     private static final int FETCH_STEP = 16;
 
@@ -46,7 +46,7 @@ final class PartitionFeed implements CommandHandler
     private final Runnable wake;
     private final Queue<Command> commands = new ArrayDeque<>();
     private Subscription subscription;
-    /** Null unless the consumer looks for the end of the partition, because retention has overtaken it. */
+    /** The lookup of the partition's end, after retention has deleted the next record; otherwise null. */
     private CompletableFuture<Long> end;
     private long fetchedBytes;
 
@@ -61,13 +61,13 @@ final class PartitionFeed implements CommandHandler
         this.wake = wake;
     }
 
-    /** Oldest first. The caller removes a command when the offset has passed it. */
+    /** The buffered commands, oldest first. The caller removes a command when the offset moves past it. */
     Queue<Command> commands()
     {
         return commands;
     }
 
-    /** The subscription to wait for; null if its commands would not be taken now. */
+    /** The subscription to wait for; null if the feed would not read from it now. */
     Subscription awaited()
     {
         return commands.isEmpty() && end == null ? subscription : null;
@@ -105,7 +105,7 @@ final class PartitionFeed implements CommandHandler
         }
     }
 
-    /** An embedded member has the whole partition at hand, and would fill the heap with a backlog of large records. */
+    /** Limits the bytes read, because an embedded member could otherwise load a whole backlog into the heap at once. */
     private int read(final int limit)
     {
         fetchedBytes = 0;
@@ -147,7 +147,7 @@ final class PartitionFeed implements CommandHandler
     {
         if (!commands.isEmpty())
         {
-            // The next fetch reports it again, after these commands.
+            // The next fetch reports the truncation again, after the buffered commands are delivered.
             return;
         }
         if (assignment.nextSequence() == GroupKeys.BEGINNING)

@@ -20,19 +20,20 @@ import io.synod.topics.format.ProducerMark;
 import io.synod.topics.format.RecordFormat;
 
 /**
- * The {@link LogProducer}s of one name in all partitions of a topic. One thread at a time uses it, and any may close
- * it.
- * <p>
- * Partition 0 decides between instances. Each opens it before it looks up the partitions, and again, with the same
- * epoch, after it has opened the others. So whichever instance comes later knows and fences every partition that an
- * earlier one may use.
+ * The {@link LogProducer}s of one name in all partitions of a topic. One thread at a time may use it, and any thread
+ * may close it. <p> Partition 0 arbitrates between instances. Each instance opens partition 0 before it looks up the
+ * partitions, and again, with the same epoch, after it has opened the others. So a later instance always knows and
+ * fences every partition that an earlier one may use.
  */
 final class PartitionProducers
 {
-    /** A quiet partition must not forget the name while the others use it. */
+    /** A long expiry, so that an idle partition does not forget the name while other partitions are in use. */
     private static final ProducerOptions OPTIONS = ProducerOptions.defaults().withExpiry(Duration.ofDays(366));
 
-    /** One partition. The log counts the producer's commands without gaps, so its numbers are not the application's. */
+    /**
+     * One partition. The log numbers the producer's commands without gaps, so its numbers differ from the
+     * application's.
+     */
     static final class Partition
     {
         private LogProducer producer;
@@ -46,7 +47,7 @@ final class PartitionProducers
             return found;
         }
 
-        /** The last append. If it succeeds, so have all before it. */
+        /** The last append. If it succeeds, all earlier appends have succeeded too. */
         CompletableFuture<Long> last()
         {
             return last;
@@ -78,7 +79,10 @@ final class PartitionProducers
         return partitions;
     }
 
-    /** Opens the partitions that are not open yet. No append may be in flight. After a failure, close this. */
+    /**
+     * Opens the partitions that are not open yet. No append may be in flight. After a failure, the caller must close
+     * this object.
+     */
     void openMissing() throws InterruptedException
     {
         final int known = partitions.size();
@@ -121,7 +125,7 @@ final class PartitionProducers
         partitions.add(partition);
     }
 
-    /** Fails if another instance has opened partition 0 since. */
+    /** Reopens partition 0, and fails if another instance has opened it in the meantime. */
     private void confirm() throws InterruptedException
     {
         final Partition first = partitions.get(0);
@@ -129,7 +133,7 @@ final class PartitionProducers
         first.producer = await(open(0, OPTIONS.withEpoch(first.producer.epoch())));
     }
 
-    /** Returns {@link ProducerMark#NONE} also if retention has deleted the record, and so all before it. */
+    /** Returns {@link ProducerMark#NONE} if there is no last record, or if retention has deleted it. */
     private ProducerMark readLastMark(final int partition) throws InterruptedException
     {
         final Partition state = partitions.get(partition);

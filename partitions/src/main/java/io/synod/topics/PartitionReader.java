@@ -22,8 +22,9 @@ import io.synod.topics.PartitionFeed.Command;
 import io.synod.topics.format.RecordFormat;
 
 /**
- * Delivers the records of one assignment in order, and applies the error policy. The offset passes a record only when
- * its handler has returned, it was skipped, or its dead letter is acknowledged. It never blocks, except in the handler.
+ * Delivers the records of one assignment in order, and applies the error policy. The offset moves past a record only
+ * when its handler has returned, the record was skipped, or its dead letter is acknowledged. The reader never blocks,
+ * except in the handler.
  */
 final class PartitionReader<T>
 {
@@ -35,7 +36,10 @@ final class PartitionReader<T>
 
         void onProgress();
 
-        /** The exception that ends this poll does not come from the consumer's own requests. */
+        /**
+         * Reports that the exception that ends this poll comes from the application, and not from the consumer's
+         * requests.
+         */
         void onCallbackFailed();
 
         /** Any thread may call this. */
@@ -147,14 +151,14 @@ final class PartitionReader<T>
         }
     }
 
-    /** Takes the policy's next step for the failed record. */
+    /** Performs the error policy's next step for the failed record. */
     private Attempts.Step decide()
     {
         final boolean wasSending = attempts.sending().isPresent();
         final Attempts.Step step = attempts.next(clock.nanoTime());
         if (step == Attempts.Step.SKIP || step == Attempts.Step.DEAD_LETTER)
         {
-            // Counted first, so that no commit has the offset without the count.
+            // Count before advancing, so that no commit includes the new offset without the count.
             assignment.countPassed(step == Attempts.Step.SKIP ? 1 : 0, step == Attempts.Step.SKIP ? 0 : 1, 0);
             pass(1);
         }
@@ -268,7 +272,7 @@ final class PartitionReader<T>
         return attempts.sending();
     }
 
-    /** Passes a record whose dead letter has been acknowledged, also while the consumer delivers nothing. */
+    /** Moves past a record whose dead letter is acknowledged, even while the consumer is not delivering. */
     void settle()
     {
         if (attempts.sending().filter(CompletableFuture::isDone).isPresent())

@@ -74,7 +74,7 @@ public final class ProducerRecord<T>
         return new ProducerRecord<>(key, value, headers, OptionalLong.empty(), OptionalInt.empty());
     }
 
-    /** Has the key, the headers and the timestamp of a stored record. */
+    /** Creates a record with the key, the headers and the timestamp of a stored record. */
     static <T> ProducerRecord<T> like(final RecordFormat parts, final T value)
     {
         return new ProducerRecord<>(parts.key(), value, parts.headers(), parts.timestampMs(), OptionalInt.empty());
@@ -124,7 +124,7 @@ public final class ProducerRecord<T>
         return new ProducerRecord<>(key, other, headers, timestampMs, partition);
     }
 
-    /** Replaces the headers of that name, which a record has if it was copied from a topic. */
+    /** Adds a header, and removes others with that name, which a record may have if it was copied from a topic. */
     ProducerRecord<T> withOnly(final RecordFormat.Field header)
     {
         final List<RecordFormat.Field> all = new ArrayList<>(headers.size() + 1);

@@ -29,7 +29,7 @@ final class Readers<T> implements PartitionReader.Host
     private final AssignmentListener listener;
     private final List<PartitionReader<T>> readers = new ArrayList<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
-    /** Gained, but {@link AssignmentListener#onAssigned} has not yet returned for them. */
+    /** The new assignments for which {@link AssignmentListener#onAssigned} has not yet returned. */
     private final List<Assignment> unannounced = new ArrayList<>();
     private final AtomicLong progress = new AtomicLong();
     private volatile List<Assignment> assignments = List.of();
@@ -159,7 +159,7 @@ final class Readers<T> implements PartitionReader.Host
             delivered += readers.get(turn).poll(limit - delivered);
             if (delivered > 0 && delivery.maxBatch() > 1)
             {
-                // The next partition gets a whole batch too.
+                // End the poll here, so that the next partition also gets a full batch.
                 break;
             }
         }
@@ -192,13 +192,13 @@ final class Readers<T> implements PartitionReader.Host
         return waitNs;
     }
 
-    /** Passes the records whose dead letters have been acknowledged. */
+    /** Moves past the records whose dead letters are acknowledged. */
     void settle()
     {
         readers.forEach(PartitionReader::settle);
     }
 
-    /** The assignments that have a dead letter in flight. Their next owner would send it again. */
+    /** The assignments that have a dead letter in flight, which their next owner would send again. */
     Set<Assignment> unsettled()
     {
         return readers.stream().filter(reader -> reader.deadLetter().isPresent()).map(PartitionReader::assignment)

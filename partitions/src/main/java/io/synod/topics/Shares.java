@@ -30,10 +30,9 @@ final class Shares
 
     /**
      * Returns the leases of a group's consumers, in an order that differs for each topic and group (rendezvous
-     * hashing). So an application with many small topics does not get them all on one instance.
-     * <p>
-     * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so
-     * every consumer does that while the group has one of that release.
+     * hashing). So an application with many small topics does not get them all on one instance. <p> All consumers must
+     * agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so all consumers rank
+     * by age while the group includes a consumer of that release.
      *
      * @param live the group's live keys.
      */
@@ -46,7 +45,7 @@ final class Shares
             .sorted(Comparator.comparingLong(rank)).map(KeyValue::lease).distinct().toList();
     }
 
-    /** The finalizer of SplitMix64, which has no collisions. Consumers of different releases must compute the same. */
+    /** The finalizer of SplitMix64, which has no collisions. It must not change between releases. */
     private static long mix(final long value)
     {
         final long first = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;

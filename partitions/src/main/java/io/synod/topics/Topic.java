@@ -288,7 +288,7 @@ public final class Topic implements DeadLetter.Target
         }
     }
 
-    /** If the exception reports that this handle has ended, says how to continue with the topic. */
+    /** If the exception means that this handle is no longer usable, adds advice on how to continue with the topic. */
     SynodException explained(final SynodException ex)
     {
         final String cause = switch (ex.reason())

@@ -87,7 +87,10 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
         });
     }
 
-    /** No client can open a topic before its last log exists, so a record shows that this log was dropped. */
+    /**
+     * Whether the creation is unfinished. No client can open a topic before its last log exists, so any record in the
+     * topic proves that the last log existed and was dropped.
+     */
     private CompletableFuture<Boolean> isUnfinished(final TopicParts parts)
     {
         if (parts.partition(0).isEmpty() || parts.groups().isPresent())
@@ -156,7 +159,10 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
         });
     }
 
-    /** An offset of release 0.1.0 does not name its log, and would seem to fit the new one once that is long enough. */
+    /**
+     * Invalidates the offsets of missing partitions. An offset stored by release 0.1.0 has no log id, and would appear
+     * valid in the new log once that log is long enough.
+     */
     private CompletableFuture<?> markLostOffsets(final TopicParts parts)
     {
         if (parts.groups().isEmpty())

@@ -41,19 +41,19 @@ import io.synod.failure.Reason;
  */
 public final class TopicConsumer implements AutoCloseable
 {
-    /** Nothing wakes the polling thread when a rejected claim is due again. */
+    /** Limits each sleep, because nothing wakes the polling thread when a rejected claim is due for a retry. */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** A close waits this long for dead letters, so that the next owner does not send them again. */
     private static final long DEAD_LETTERS_MS = 1000;
 
     private final Topic topic;
     private final Readers<?> readers;
-    /** Null without a group. */
+    /** Null if the consumer has no group. */
     private final GroupMember member;
     /** Held while the consumer works, but not while it sleeps. */
     private final ReentrantLock lock = new ReentrantLock();
     private boolean isReleased;
-    /** Tells the client that it no longer has to close this consumer. */
+    /** Unregisters this consumer from the client, which would otherwise close it. */
     private volatile Runnable detach = () -> {};
 
     private TopicConsumer(final Topic topic, final Readers<?> readers, final GroupMember member)
@@ -63,7 +63,7 @@ public final class TopicConsumer implements AutoCloseable
         this.member = member;
     }
 
-    /** The member is null without a group. */
+    /** {@code member} is null if the consumer has no group. */
     static TopicConsumer open(final Topic topic, final Readers<?> readers, final GroupMember member)
     {
         final TopicConsumer consumer = new TopicConsumer(topic, readers, member);
@@ -323,7 +323,7 @@ public final class TopicConsumer implements AutoCloseable
         return readers.hasCallbackFailed();
     }
 
-    /** Leaves the rest of a close to the polling thread. */
+    /** Requests a close, which the polling thread completes. */
     void stop()
     {
         readers.stop();

@@ -21,9 +21,9 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Adds partitions to a topic. The number in partition 0 is raised last, and clients use only that many logs. So an
- * interrupted growth leaves unused logs, but no gap. Each step can be repeated, and the number only rises, so
- * concurrent growths end at the higher one.
+ * Adds partitions to a topic. The partition count stored in partition 0 is raised last, and clients use only that many
+ * logs. So an interrupted operation leaves unused logs, but no gap. Each step is idempotent, and the count only rises,
+ * so concurrent operations end at the higher count.
  */
 record TopicGrowth(TopicAssembly assembly, int wanted)
 {
@@ -39,7 +39,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             }
             final CompletableFuture<?> grown =
                 wanted == parts.partitions() ? CompletableFuture.completedFuture(null) : grow(parts);
-            // Again, for the groups that have begun meanwhile.
+            // Repeat this for the groups that were created meanwhile.
             return grown.thenCompose(done -> startGroups(parts));
         }).thenCompose(started -> settings().align());
     }
@@ -63,7 +63,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             .thenCompose(raised -> raiseNumber(first));
     }
 
-    /** Such a consumer would be given a share of the new partitions, and never read them. */
+    /** Fails if a consumer of release 0.1.0 is running: it would be assigned new partitions, but never read them. */
     private void refuseOutdatedConsumers(final StoredGroups stored)
     {
         final List<String> groups =
@@ -83,7 +83,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             .mapToObj(each -> assembly.create(assembly.names().partition(each), options, first)).toList());
     }
 
-    /** The other partitions keep the number in case partition 0 is lost. */
+    /** Also stores the count in the other partitions, in case partition 0 is lost. */
     private CompletableFuture<?> raiseInOthers(final TopicParts listed, final LogInfo first)
     {
         final List<LogInfo> others = IntStream.range(1, wanted).mapToObj(each -> listed.partition(each)
@@ -96,7 +96,10 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
         return settings().alter(partition, options -> TopicLogs.grownTo(options, wanted));
     }
 
-    /** Consumers do this too when they claim a partition, but consumers of release 0.1.0 would use their start. */
+    /**
+     * Starts existing groups at the first record of each added partition. Consumers also do this when they claim a
+     * partition, but those of release 0.1.0 would use their configured start instead.
+     */
     private CompletableFuture<?> startGroups(final TopicParts parts)
     {
         final int initial = TopicLogs.initialPartitionsOf(parts.template().orElseThrow().options());

@@ -35,7 +35,7 @@ public final class TopicListener implements AutoCloseable
 {
     private static final Duration WAIT = Duration.ofMillis(500);
 
-    /** What has stopped the listener, and the records that were failing then. */
+    /** The cause that stopped the listener, and the records that were failing at that time. */
     private record Stop(Throwable cause, List<ListenerStatus.Failure> failures)
     {
     }
@@ -46,7 +46,7 @@ public final class TopicListener implements AutoCloseable
     private final AtomicInteger running;
     private final AtomicReference<Stop> failure = new AtomicReference<>();
     private final Termination termination = new Termination();
-    /** Null if there is none. */
+    /** The shutdown hook; null if there is none. */
     private AtExit hook;
 
     private TopicListener(final List<TopicConsumer> consumers, final int maxBatch)
@@ -192,7 +192,7 @@ public final class TopicListener implements AutoCloseable
             .status(isStopped, stop == null ? null : stop.cause, stop == null ? failures() : stop.failures);
     }
 
-    /** Whether the listener has been told to stop. Its handler may still be running. */
+    /** Whether the listener was asked to stop. Its handler may still be running. */
     boolean isStopping()
     {
         return consumers.get(0).isClosed();

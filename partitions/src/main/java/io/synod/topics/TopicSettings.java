@@ -38,7 +38,7 @@ record TopicSettings(TopicAssembly assembly)
         return parts.template().orElseThrow(assembly::noSuchTopic);
     }
 
-    /** Changes one log, unless another topic has taken its name since it was listed. */
+    /** Changes one log, unless it was replaced by another topic's log since it was listed. */
     CompletableFuture<LogInfo> alter(final LogInfo listed, final UnaryOperator<LogOptions> change)
     {
         return assembly.logs().alter(listed.name(), options ->

@@ -248,7 +248,10 @@ public final class Topics
             .thenApply(gaps -> gaps.stream().flatMap(Optional::stream).toList());
     }
 
-    /** A listing also omits logs that are created while it is read, and those that the credentials do not cover. */
+    /**
+     * Looks up a missing log, because a listing also omits logs that are created concurrently, and logs that the
+     * credentials do not cover.
+     */
     private CompletableFuture<Optional<TopicGap>> confirmGap(final TopicParts listed)
     {
         return logs.find(listed.missing().get(0)).thenCompose(found -> new TopicAssembly(logs, listed.names()).list())

@@ -106,8 +106,8 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     }
 
     /**
-     * The appender may belong to another client. If only that one is closed, the handler has to fail, which stops the
-     * listener under every policy. An abort would look like the listener's own close.
+     * The appender may belong to another client. If only that client is closed, the handler must fail, which stops the
+     * listener under every policy. An abort would be mistaken for a normal close of the listener.
      */
     private RuntimeException stopFor(final SynodException failure)
     {

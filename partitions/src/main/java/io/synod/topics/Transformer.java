@@ -30,14 +30,14 @@ public final class Transformer<T>
     private static final int MAX_NAME_LENGTH = 255;
     /** Leaves space for the position. */
     private static final int MAX_OUTPUT_LENGTH = AtomicBatch.MAX_LENGTH - 1024;
-    /** At least what a batch adds to a command and the name of its log. */
+    /** An upper bound on the bytes that a batch adds to each command and its log's name. */
     private static final int OUTPUT_OVERHEAD = 32;
 
     private final Topic input;
     private final String group;
     private final AtomicAppender appender;
     private final Function<TopicRecord<T>, List<EncodedRecord>> function;
-    /** The last position seen in the appender, by partition. One that is out of date only costs a rejected batch. */
+    /** The last position seen in the appender, by partition. A stale position only costs a rejected batch. */
     private final Map<Integer, LogPosition> positions = new ConcurrentHashMap<>();
 
     /** Sends no request. */
@@ -69,7 +69,10 @@ public final class Transformer<T>
         return stored != null && covers(stored, last.logPosition());
     }
 
-    /** A record that has replaced a lost one may have the same sequence, but has another log or a later time. */
+    /**
+     * Whether the stored position covers a record. A record that replaces a lost one may have the same sequence, but
+     * has a different log id or a later time.
+     */
     private static boolean covers(final LogPosition stored, final LogPosition after)
     {
         return after.nextSequence() <= stored.nextSequence() && (stored.logId() == LogPosition.UNKNOWN_LOG ||
@@ -100,8 +103,8 @@ public final class Transformer<T>
     }
 
     /**
-     * The appender outlasts a restore and a drop of the input, but the records in hand do not follow its position then.
-     * The input's log fails in both cases.
+     * Reads the position, and then checks that the input's log still works. That check fails after a restore or a drop
+     * of the input, which the appender survives, but after which the buffered records do not match its position.
      */
     private CompletableFuture<Void> readPosition(final int partition)
     {

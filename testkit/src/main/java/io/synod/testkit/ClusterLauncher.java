@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Starts, kills and restarts the member processes of a cluster on this machine, and owns their directories. The caller
- * supplies the command lines. If this JVM exits before {@link #close}, a shutdown hook does the same.
+ * supplies the command lines. If this JVM exits before {@link #close}, a shutdown hook cleans up.
  *
  * @param <P> the type of a member's process.
  */
@@ -158,7 +158,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
         awaitExit(member(memberId));
     }
 
-    /** Stops all members at once. One at a time, each leader would hand over to a member that is about to stop. */
+    /** Stops all members at once. If they stopped in turn, each leader would hand over to a member about to stop. */
     public void stopAll()
     {
         final List<P> running = members.stream().filter(JavaProcess::isRunning).toList();

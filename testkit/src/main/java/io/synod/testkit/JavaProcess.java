@@ -54,7 +54,9 @@ public class JavaProcess
         return command(all, System.getProperty("java.class.path"), main.getName(), args);
     }
 
-    /** The same, started by another program: {@code unshare}, or a shell that sets limits. */
+    /**
+     * Like {@link #small}, but started through another program, such as {@code unshare} or a shell that sets limits.
+     */
     public static ProcessBuilder smallWithin(
         final List<String> prefix, final List<String> options, final Class<?> main, final String... args)
     {
@@ -147,13 +149,12 @@ public class JavaProcess
         return process;
     }
 
-    /** False when it has ended, for whatever reason. */
     public final boolean isAlive()
     {
         return process != null && process.isAlive();
     }
 
-    /** Neither killed, stopped nor paused. */
+    /** Whether the process is alive, and was not killed, stopped or paused. */
     public final boolean isRunning()
     {
         return !isEnded && !isPaused && process.isAlive();
@@ -176,7 +177,7 @@ public class JavaProcess
         return !isEnded && !process.isAlive();
     }
 
-    /** Sends SIGKILL, if it runs. It may live a moment longer. */
+    /** Sends SIGKILL if the process is running, and does not wait for the exit. */
     public final void kill()
     {
         isEnded = true;
@@ -186,7 +187,7 @@ public class JavaProcess
         }
     }
 
-    /** Closes its standard input, which makes it shut down cleanly if it watches that. */
+    /** Closes the process's standard input. A process that watches its input then shuts down cleanly. */
     public final void stop()
     {
         checkAlive();
@@ -201,7 +202,7 @@ public class JavaProcess
         }
     }
 
-    /** Sends SIGTERM, if it runs. */
+    /** Sends SIGTERM if the process is running. */
     public final void terminate()
     {
         isEnded = true;
@@ -211,7 +212,7 @@ public class JavaProcess
         }
     }
 
-    /** Waits until it has ended, and kills it if that takes longer. Returns false if it was killed. */
+    /** Waits for the process to exit, and kills it after the timeout. Returns false if it was killed. */
     public final boolean awaitEnd(final long seconds)
     {
         boolean hasEnded = process == null;
@@ -237,7 +238,6 @@ public class JavaProcess
         isPaused = true;
     }
 
-    /** Sends SIGCONT. */
     public final void resume()
     {
         signal("-CONT");
@@ -273,7 +273,7 @@ public class JavaProcess
         }
     }
 
-    /** All of its output, across restarts. */
+    /** All output of the process, across restarts. */
     public final String output()
     {
         try

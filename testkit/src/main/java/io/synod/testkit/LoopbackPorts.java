@@ -32,7 +32,7 @@ public final class LoopbackPorts
     /** Sockets that reserve this process's blocks, by binding the first port of each until the process exits. */
     private static final List<DatagramSocket> TAKEN = new ArrayList<>();
 
-    /** The other ports of these blocks. A port that is handed out moves to the back, and is later tried again. */
+    /** The remaining ports of these blocks. A port that is handed out moves to the back, and may be reused later. */
     private static final Deque<Integer> OURS = new ArrayDeque<>();
 
     private LoopbackPorts()
@@ -85,7 +85,7 @@ public final class LoopbackPorts
             }
             catch (final IOException ex)
             {
-                // Another process has it.
+                // Another process has reserved this block.
             }
         }
         return false;

@@ -31,8 +31,8 @@ final class JournalOpener
     }
 
     /**
-     * Opens the journal, runs an action and closes the journal. Returns the action's exit code, or that for a wrong
-     * directory or a damaged journal.
+     * Opens the journal, runs an action and closes the journal. Returns the action's exit code, or the exit code for a
+     * wrong directory or a damaged journal.
      */
     int run(final ToIntBiFunction<JournalInspection, PrintWriter> work)
     {

@@ -60,7 +60,7 @@ final class JsonRecordPrinter implements RecordPrinter
         });
     }
 
-    /** Prints one damaged place. Called after all records. */
+    /** Prints one damaged location. Called after all records. */
     void onDamage(final JournalDamage damage)
     {
         lines.print(json ->

@@ -35,7 +35,7 @@ import io.synod.tools.topics.ConsumerGroupCommand;
 import io.synod.tools.topics.TopicCommand;
 import io.synod.tools.xa.XaCommand;
 
-/** The {@code synod} command. Each tool is a subcommand with a class of its own. */
+/** The {@code synod} command. Each tool is a subcommand with its own class. */
 @Command(
     name = "synod",
     description = "Synod is a totally ordered log that is replicated across machines.",
@@ -67,8 +67,8 @@ public final class SynodCommand extends CommandGroup
     }
 
     /**
-     * Makes the command line for these arguments. If they begin with a subcommand, only that one is added: loading the
-     * classes of all takes longer than most of them run.
+     * Creates the command line for these arguments. If they begin with a subcommand, only that subcommand is added,
+     * because loading the classes of all subcommands takes longer than most of them run.
      */
     static CommandLine commandLine(final String... args)
     {

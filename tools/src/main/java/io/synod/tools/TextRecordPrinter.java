@@ -9,7 +9,7 @@ import io.synod.journal.RecordDescriptor;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 
-/** Prints text for people. */
+/** Prints records as human-readable text. */
 record TextRecordPrinter(PrintWriter out) implements RecordPrinter
 {
     @Override

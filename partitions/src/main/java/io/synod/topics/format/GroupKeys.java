@@ -138,7 +138,7 @@ public record GroupKeys(String group)
         return Txn.when(Condition.isMissing(offset(partition))).then(putOffset(partition, offset));
     }
 
-    /** Holds if the group has no offset: it has not begun, or was deleted. */
+    /** Holds if the group has no offset: it has not been created, or was deleted. */
     public Condition hasNoOffsets()
     {
         return isEmpty(offsets());

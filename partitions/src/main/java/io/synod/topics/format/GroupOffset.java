@@ -13,7 +13,10 @@ import io.synod.LogPosition;
  */
 public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead)
 {
-    /** Stands for a partition that was lost before its id was stored. It is the main log's id, so it fits none. */
+    /**
+     * The log id of a partition that was lost before its id was stored. It is the main log's id, so it matches no
+     * partition.
+     */
     public static final int LOST_LOG = 0;
 
     /** Throws {@link IllegalArgumentException} for a negative sequence. */
@@ -30,7 +33,7 @@ public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAh
         return new GroupOffset(logId, sequence, LogPosition.UNKNOWN_TIME, false);
     }
 
-    /** The first record of a log. Unlike {@link GroupKeys#BEGINNING}, it shows if retention has deleted any. */
+    /** The first record of a log. Unlike {@link GroupKeys#BEGINNING}, this offset detects deletions by retention. */
     public static GroupOffset first(final int logId)
     {
         return of(logId, 1);
@@ -41,13 +44,15 @@ public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAh
         return new GroupOffset(position.logId(), position.nextSequence(), position.timeNs(), false);
     }
 
-    /** The oldest retained record is looked for from sequence 1. */
+    /**
+     * For {@link GroupKeys#BEGINNING} this returns sequence 1, where the search for the oldest retained record starts.
+     */
     public LogPosition position()
     {
         return new LogPosition(logId, Math.max(1, sequence), timeNs);
     }
 
-    /** Whether the offset is known to belong to another log than this one. */
+    /** Whether the offset is known to belong to a different log. */
     public boolean isForeignTo(final int partitionLogId)
     {
         return logId != LogPosition.UNKNOWN_LOG && logId != partitionLogId;

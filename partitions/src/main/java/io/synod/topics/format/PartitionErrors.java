@@ -31,7 +31,7 @@ public record PartitionErrors(long skipped, long deadLetters, long overtaken, Op
         return new PartitionErrors(skipped, deadLetters, overtaken, next);
     }
 
-    /** Adds records that were passed. That ends the failure. */
+    /** Adds to the counts of records that were not processed, and clears the failure. */
     public PartitionErrors plus(final long moreSkipped, final long moreDeadLetters, final long moreOvertaken)
     {
         return new PartitionErrors(

@@ -38,7 +38,7 @@ public final class StoredGroups
         lists.forEach(list -> list.forEach(each -> stored.put(each.key(), each)));
     }
 
-    /** Takes keys that were read from a store in another way. */
+    /** Wraps keys that the caller has already read from the store. */
     public static StoredGroups of(final List<KeyValue> keys)
     {
         return new StoredGroups(List.of(keys));
@@ -109,7 +109,10 @@ public final class StoredGroups
         return key != null && key.text().startsWith(prefix) ? key.text().substring(prefix.length()) : "";
     }
 
-    /** The errors of a group in a partition. Release 0.1.0 moves an offset without withdrawing a failure. */
+    /**
+     * The errors of a group in a partition. Ignores a failure before the offset, because release 0.1.0 moves an offset
+     * without clearing the failure.
+     */
     private PartitionErrors errorsOf(final Entry entry)
     {
         final KeyValue key = stored.get(entry.keys.errors(entry.partition));
@@ -124,7 +127,7 @@ public final class StoredGroups
         return errors().getOrDefault(keys, Collections.emptySortedMap());
     }
 
-    /** The same for each group that has errors. */
+    /** The errors of all groups that have any, by group and partition. */
     public Map<GroupKeys, SortedMap<Integer, PartitionErrors>> errors()
     {
         final Map<GroupKeys, SortedMap<Integer, PartitionErrors>> found = new HashMap<>();

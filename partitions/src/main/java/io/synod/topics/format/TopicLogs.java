@@ -14,20 +14,19 @@ import io.synod.NamedLogs;
 import io.synod.support.Names;
 
 /**
- * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}.
- * <p>
+ * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}. <p>
  * {@code t/0} is created first and dropped first. It has the number of partitions as a property, and its options are
- * the template for the others. The others have the topic's id as a property, which tells them from the remains of an
- * earlier topic with the same name. That id is the id of the original {@code t/0}; a replacement has the property too.
- * {@code t/groups} is created last, so it records that the creation is complete. A topic that has grown also has its
- * initial number of partitions as a property.
+ * the template for the other logs. The other logs have the topic's id as a property, which distinguishes them from the
+ * remains of an earlier topic with the same name. The topic's id is the log id of the original {@code t/0}; a
+ * replacement of {@code t/0} has the property too. {@code t/groups} is created last, so its existence shows that the
+ * creation is complete. A topic that has grown also has its initial number of partitions as a property.
  */
 public record TopicLogs(String topic)
 {
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
 
-    /** Starts the keys of the properties that all partitions share, and that can be altered like the retention. */
+    /** The key prefix of the properties that all partitions share, and that can be altered like the retention. */
     private static final String CONFIG = "topic.config.";
     private static final String PARTITIONS = "topic.partitions";
     private static final String INITIAL_PARTITIONS = "topic.initialPartitions";
@@ -109,14 +108,14 @@ public record TopicLogs(String topic)
         return topic + GROUPS;
     }
 
-    /** Sets the number of partitions. Options that have a lower one keep it as the initial number. */
+    /** Sets the number of partitions. If the options have a lower number, it is kept as the initial number. */
     public static LogOptions firstOptions(final LogOptions options, final int partitions)
     {
         return (count(options, PARTITIONS).isPresent() ? grownTo(options, partitions) : options)
             .withProperty(PARTITIONS, Integer.toString(partitions));
     }
 
-    /** The options for a new topic, which may have been copied from another topic. */
+    /** Removes the partition counts, because the options of a new topic may have been copied from another topic. */
     public static LogOptions withoutCounts(final LogOptions options)
     {
         return options.withoutProperty(PARTITIONS).withoutProperty(INITIAL_PARTITIONS);
@@ -214,14 +213,17 @@ public record TopicLogs(String topic)
             Optional.of(new TopicLogs(log.name().substring(0, slash))) : startingWith(log);
     }
 
-    /** Whether the log names a topic's id: it is part of this topic, or of an earlier one with its name. */
+    /** Whether the log has a topic id, so that it is part of this topic or of an earlier one with the same name. */
     public boolean isOther(final LogInfo log)
     {
         return log.name().startsWith(prefix()) && log.name().indexOf('/', prefix().length()) < 0 &&
             log.options().property(TOPIC_ID).isPresent();
     }
 
-    /** Compares two versions of a log's options. The original first partitions of all topics are alike in this. */
+    /**
+     * Whether two versions of a log's options have the same topic id. The original partition 0 of a topic has no such
+     * property, so this cannot distinguish two of those.
+     */
     public static boolean haveSameTopicId(final LogOptions one, final LogOptions other)
     {
         return one.property(TOPIC_ID).equals(other.property(TOPIC_ID));

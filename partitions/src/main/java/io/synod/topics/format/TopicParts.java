@@ -62,15 +62,15 @@ public final class TopicParts
         return parts.isEmpty();
     }
 
-    /** A partition, whose options are those of all; empty if none remains. */
+    /** A partition whose options represent those of all partitions; empty if none remains. */
     public Optional<LogInfo> template()
     {
         return Optional.ofNullable(template);
     }
 
     /**
-     * The number of partitions that the topic should have; 0 if none remains to tell. Partition 0 gets a higher number
-     * last, so without it the highest number of the others applies.
+     * The number of partitions that the topic should have; 0 if no partition remains. If partition 0 is missing, the
+     * highest count in the others applies, because partition 0 is the last to get a higher count.
      */
     public int partitions()
     {

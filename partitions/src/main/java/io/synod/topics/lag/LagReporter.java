@@ -38,7 +38,7 @@ final class LagReporter
     private final MachineContext context;
     private final TopicLogs topic;
 
-    // These belong to the executor.
+    // Only the executor uses these fields.
     private Set<String> reported = Set.of();
     private Set<String> reportedStopped = Set.of();
     private CompletableFuture<?> round = CompletableFuture.completedFuture(null);
@@ -54,7 +54,7 @@ final class LagReporter
 
     void start()
     {
-        // Topics that start together measure at different times.
+        // A random delay, so that topics that start together measure at different times.
         final long delayMs = new SplittableRandom(context.logId()).nextLong(INTERVAL_MS);
         final Future<?> timer =
             context.executor().scheduleWithFixedDelay(this::measure, delayMs, INTERVAL_MS, TimeUnit.MILLISECONDS);

@@ -13,7 +13,7 @@ import io.synod.OrderedLog;
 import io.synod.topics.format.GroupOffset;
 
 /**
- * How far a partition reaches, for measuring lag.
+ * The end of a partition, for measuring lag.
  *
  * @param logId        the id of its log.
  * @param nextSequence the sequence of its next record.

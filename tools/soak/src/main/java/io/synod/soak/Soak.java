@@ -37,7 +37,6 @@ public final class Soak
     {
     }
 
-    /** It takes no arguments. */
     public static void main(final String[] args) throws IOException
     {
         System.exit(new Soak().run() ? 0 : 1);

@@ -96,10 +96,10 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     }
 
     /**
-     * Where a backup goes.
+     * The destination of a backup.
      *
      * @param folder null without {@code --keep}.
-     * @param single takes a backup of only the main log.
+     * @param single the writer for a backup of only the main log.
      * @param pipe   standard output; null if the backup goes to a file.
      */
     private record Destination(BackupFolder folder, Path target, BackupWriter single, BackupOutput pipe)
@@ -306,7 +306,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         return isPiped() ? "standard output" : target.toString();
     }
 
-    /** The members that respond. Waits for any, or for the one of {@code --from}. */
+    /** Returns the members that respond. Waits for any member, or for the one that {@code --from} names. */
     private List<ClusterAdmin.Answer> ask(final ClusterAdmin admin, final StopSignal stop)
         throws InterruptedException
     {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import io.synod.backup.BackupWriter;
 
 /**
- * A directory with the {@code kept} newest backups of a cluster. Their names have its name and the time, as in
- * {@code synod-2026-01-31T09-30-00Z.synod}. Other files in it are left alone.
+ * A directory with the {@code kept} newest backups of a cluster. Each file name has the cluster's name and the time, as
+ * in {@code synod-2026-01-31T09-30-00Z.synod}. Other files in the directory are left alone.
  */
 record BackupFolder(Path directory, String clusterName, int kept)
 {
@@ -51,7 +51,7 @@ record BackupFolder(Path directory, String clusterName, int kept)
         return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);
     }
 
-    /** The directory of a set until it is complete. */
+    /** The directory in which a backup set is written until it is complete. */
     Path partialSet()
     {
         return directory.resolve(prefix() + "backup.partial");

@@ -10,7 +10,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.topics.TopicGap;
 import io.synod.topics.format.TopicParts;
 
-/** Says what a backup holds. */
+/** Describes the contents of a backup for the operator. */
 public final class BackupMessages
 {
     private static final int MAX_NAMED = 8;

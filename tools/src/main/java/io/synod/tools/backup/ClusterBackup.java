@@ -89,7 +89,9 @@ final class ClusterBackup implements AutoCloseable
             () -> connect(config));
     }
 
-    /** A copy of the main log is a whole backup only if there are no other logs to copy. */
+    /**
+     * With named logs, the connection is provisional, because a copy of the main log alone is not a complete backup.
+     */
     private BackupClient connect(final ClientConfig config)
     {
         final BackupClient connection = new BackupClient(ClientConnection.open(config.transport(), config.members(),
@@ -226,7 +228,10 @@ final class ClusterBackup implements AutoCloseable
             log.id(), isAtCut ? end : Restore.ALL, copy.summary().digest(), log.name(), log.options()));
     }
 
-    /** A dropped log is no loss, unless other logs may have messages from it, or for it. */
+    /**
+     * Handles a log that could not be copied. A dropped log is not a loss, unless it exchanges messages with other
+     * logs.
+     */
     private void onNotCopied(final SourceLog log, final String refusal) throws IOException, InterruptedException
     {
         if (log.id() != 0 && !SourceLog.exchangesMessages(log.options()) && survey.refresh(log, List.of()).isDropped())
@@ -268,7 +273,10 @@ final class ClusterBackup implements AutoCloseable
         return copies.values().stream().mapToLong(copy -> copy.summary().length()).sum();
     }
 
-    /** Records a complete backup in the metrics of the member that has supplied the main log, if it includes that. */
+    /**
+     * Reports a complete backup to the member that supplied the main log, for its metrics. Does nothing if the backup
+     * does not include the main log.
+     */
     void confirm()
     {
         if (!settings.hasNamedLogs || !copies.containsKey(0))

@@ -16,7 +16,7 @@ import io.synod.protocol.MemberSet;
 /** Copies a log from the first of its replicas that can supply it. */
 final class LogCopier
 {
-    /** A member may be asked again, because its log was truncated just when it began, or it was busy. */
+    /** Each member is asked twice, because it may have been busy, or have truncated its log just as the copy began. */
     private static final int ROUNDS = 2;
 
     private final Integer preferred;

@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import io.synod.backup.BackupWriter;
 import io.synod.journal.DiskStorage;
 
-/** The directory of a {@link BackupSet} while it is written. It gets its name only when it is complete and synced. */
+/** The directory of a {@link BackupSet} while it is written. It gets its final name only when complete and synced. */
 public final class PartialSet implements SetOutput, AutoCloseable
 {
     private final Path target;
@@ -46,7 +46,7 @@ public final class PartialSet implements SetOutput, AutoCloseable
         finish(set, target, isReplacing);
     }
 
-    /** Gives the set another name than was planned, in the same directory. */
+    /** Finishes the set under a different name than planned, in the same parent directory. */
     void finish(final BackupSet set, final Path name, final boolean mayReplace) throws IOException
     {
         set.write(directory);
@@ -54,7 +54,7 @@ public final class PartialSet implements SetOutput, AutoCloseable
         final boolean hasFormer = mayReplace && Files.exists(name);
         if (hasFormer)
         {
-            // A directory cannot be replaced in one step. After a crash in between, both are there under other names.
+            // A directory cannot be replaced atomically. A crash between the moves leaves both under temporary names.
             Files.move(name, former);
         }
         Files.move(directory, name);

@@ -37,7 +37,7 @@ final class PipedBackup implements BackupOutput
     private final OutputStream stream;
     private final Sync sync;
     private final long patienceNs;
-    /** A daemon, because a reader that stops reading blocks it for ever. */
+    /** A daemon thread, because a reader that stops reading would block it forever. */
     private final ExecutorService thread = Executors.newSingleThreadExecutor(new Daemon("synod-backup-output"));
     private final AtomicLong waiting = new AtomicLong();
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);

@@ -62,7 +62,7 @@ public final class RestorePoints
         return SourceLog.exchangesMessages(log.options()) && backup.set().cut() != BackupSet.Cut.NONE;
     }
 
-    /** The values of the option that a log allows. */
+    /** Describes the values of {@code --through} that are valid for a log. */
     public String describe(final BackupSet.Log log) throws IOException
     {
         final long last = last(log);

@@ -5,7 +5,7 @@ import java.io.IOException;
 
 import io.synod.backup.BackupWriter;
 
-/** Takes the copies of the logs of a backup, one after the other. */
+/** Receives the copies of the logs of a backup, one after the other. */
 @FunctionalInterface
 interface SetOutput
 {

@@ -18,15 +18,15 @@ import java.util.zip.CRC32C;
 import io.synod.backup.BackupInput;
 
 /**
- * A {@link BackupSet} as one sequence of bytes, for a writer that cannot go back. Numbers are little-endian.
+ * A {@link BackupSet} as one sequence of bytes, for a writer that cannot seek. Numbers are little-endian.
  *
  * <pre>
  *   stream: "SYNODBAK" | format(4) = 2 | frame | frame | ...
  *   frame:  kind(4) | length(4) | CRC32C(4) of the frame's position, kind, length and body | body
  * </pre>
- *
  * A copy of a log is a {@link #BEGIN} frame and the {@link #DATA} frames after it. If a member fails, another copy of
- * the same log follows, and the last one counts. The {@link #MANIFEST} ends the stream, so a truncated stream has none.
+ * the same log follows, and only the last copy is used. The {@link #MANIFEST} ends the stream, so a truncated stream
+ * has no manifest.
  */
 final class SetStream
 {

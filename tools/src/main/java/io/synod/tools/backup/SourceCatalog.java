@@ -38,7 +38,7 @@ final class SourceCatalog
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Whether a list may have been out of date. */
+    /** Whether a list came from a member's local replica, and so may be out of date. */
     boolean isLocal()
     {
         return isLocal;

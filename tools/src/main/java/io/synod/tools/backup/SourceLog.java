@@ -62,7 +62,7 @@ record SourceLog(
         return Rank.of(id, options);
     }
 
-    /** Whether a copy that ends elsewhere breaks a cut. A log without a state machine may end later. */
+    /** Whether the copy must end exactly at the cut. A named log without a state machine may end later. */
     boolean dependsOnCut()
     {
         return id == 0 || options.machine().isPresent();

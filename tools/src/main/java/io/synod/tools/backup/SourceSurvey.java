@@ -22,8 +22,9 @@ import io.synod.support.Causes;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Asks the replicas of the logs of a backup for their state. It asks many logs at once, and waits only for what has
- * responded before, so that a lost member or majority costs one timeout and not one for each log. For one thread.
+ * Asks the replicas of the logs of a backup for their state. It asks many logs at once, and waits only for replicas
+ * that have responded before, so that a lost member or majority costs one timeout, and not one per log. Not
+ * thread-safe.
  */
 final class SourceSurvey
 {
@@ -37,7 +38,9 @@ final class SourceSurvey
     private final BooleanSupplier isStopped;
     private final Map<Integer, SourceState> states = new ConcurrentHashMap<>();
 
-    /** {@code readsEnds} has each leader confirm the end of its log, which members before release 0.1.0 cannot do. */
+    /**
+     * With {@code readsEnds}, each leader confirms the end of its log, which members before release 0.1.0 cannot do.
+     */
     SourceSurvey(final long timeoutNs, final boolean readsEnds, final BooleanSupplier isStopped)
     {
         this.timeoutNs = timeoutNs;
@@ -45,7 +48,7 @@ final class SourceSurvey
         this.isStopped = isStopped;
     }
 
-    /** Throws the failures that no other log or member would avoid: a missing right, or a replaced cluster. */
+    /** Throws if the failure would affect every log and member: a missing right, or a replaced cluster. */
     static void refuseIfFatal(final Throwable failure) throws IOException
     {
         final Throwable cause = Causes.unwrapAll(failure);
@@ -106,7 +109,7 @@ final class SourceSurvey
         }
     }
 
-    /** Reads the end before the statuses, so that their slots cover it. */
+    /** Reads the end of the log before the statuses, so that the slots in the statuses cover that end. */
     private CompletableFuture<SourceState> probe(final SourceLog log, final SourceState before)
     {
         if (before != null && before.statuses().isEmpty())

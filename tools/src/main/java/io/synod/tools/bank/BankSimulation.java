@@ -32,7 +32,9 @@ final class BankSimulation
     private final boolean hasRestores;
     private final int ballastLength;
 
-    /** With long commands, the journals of a run with consensus would be too large to be truncated. */
+    /**
+     * Runs with consensus use short values, because long commands would make the journals too large to be truncated.
+     */
     BankSimulation(final long seed, final boolean hasRestores, final boolean hasConsensus)
     {
         ballastLength = hasConsensus ? 1 : BALLAST_LENGTH;
@@ -114,7 +116,7 @@ final class BankSimulation
                     count + (outcome == TransactionOutcome.COMMITTED ? 1 : 0));
         }
 
-        /** No validation rejects this write if it arrives late. */
+        /** Writes without reading, so that validation cannot reject this write if it arrives late. */
         private CompletableFuture<TransactionOutcome> countBlindly(final AsyncTransaction tx)
         {
             tx.put(key, Long.toString(count + 1));

@@ -10,8 +10,8 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.transactions.PartitionedStore;
 
 /**
- * Without faults, a slow client competes with fast ones, most of which stay within a partition whose clock differs from
- * the first one's. All transactions must commit soon.
+ * A run without faults, in which a slow client competes with fast ones. Most fast clients stay within one partition,
+ * whose clock differs from the first partition's. All transactions must commit soon.
  */
 final class ContentionSimulation
 {

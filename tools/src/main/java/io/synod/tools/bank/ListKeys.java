@@ -19,7 +19,7 @@ import io.synod.transactions.AsyncTransaction;
 /** Runs the plans of a {@link Workload} on a partitioned store. Neighboring keys lie in different lanes. */
 public final class ListKeys
 {
-    /** The first keys of all lanes but the first: split the store there. */
+    /** The first key of each lane except the first lane. Split the store at these keys. */
     public static final List<String> LANE_STARTS = List.of("list/1", "list/2");
 
     private static final int LANES = 3;

@@ -85,7 +85,7 @@ final class SnapshotSimulation
         return host.shared(AtomicLong.class, AtomicLong::new);
     }
 
-    /** A clock jump or a restart may cost the history. */
+    /** Tolerates a truncated history, which a clock jump or a restart can cause, and timeouts. */
     private static CompletableFuture<?> audit(final LogsHost host, final PartitionedStore store)
     {
         final long least = acknowledged(host).get();

@@ -40,7 +40,7 @@ public final class ClusterOptions
     /** Matches the options that only clients have. */
     private static final String OF_CLIENTS = "responseHost|maxCommandLength|times\\..*";
 
-    /** The options file and what overrides it, not yet parsed. */
+    /** The options from the file and the command line, not yet parsed. */
     public Properties given()
     {
         return settings.ofMember(Map.of());

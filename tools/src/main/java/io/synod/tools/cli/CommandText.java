@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 import org.agrona.DirectBuffer;
 
-/** Turns a command into text for people. Bytes that are not text are escaped, so that a command stays on one line. */
+/** Formats a command as readable text. Other bytes are escaped, so that a command stays on one line. */
 public final class CommandText
 {
     private CommandText()

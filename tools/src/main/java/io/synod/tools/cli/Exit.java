@@ -4,7 +4,6 @@ package io.synod.tools.cli;
 /** The exit codes of the commands. */
 public final class Exit
 {
-    /** Success. */
     public static final int OK = 0;
 
     /** The command ran, but found a problem, such as a symptom or an append with an unknown outcome. */
@@ -19,7 +18,7 @@ public final class Exit
     /** The member was removed from its cluster, and must not be restarted. */
     public static final int REMOVED = 4;
 
-    /** A backup lacks logs, or a consistent cut. */
+    /** A backup is missing some logs, or has no consistent cut. */
     public static final int INCOMPLETE = 5;
 
     /**

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 
-/** Prints JSON for programs: one object in each line. */
+/** Prints machine-readable JSON, one object per line. */
 public final class JsonLines
 {
     @FunctionalInterface

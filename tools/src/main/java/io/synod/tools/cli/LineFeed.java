@@ -9,8 +9,7 @@ import java.util.Queue;
 import io.synod.transport.aeron.Daemon;
 
 /**
- * Reads lines as bytes, on a thread of its own, because the thread that polls an appender must not wait for a slow
- * pipe.
+ * Reads lines as bytes on a dedicated thread, because the thread that polls an appender must not wait for a slow pipe.
  */
 public final class LineFeed
 {
@@ -99,7 +98,6 @@ public final class LineFeed
         return isRead && waiting() == 0;
     }
 
-    /** Number of lines that can be polled now. */
     public synchronized int waiting()
     {
         return lines.size();

@@ -20,7 +20,7 @@ import io.synod.failure.Reason;
 import io.synod.journal.StorageFault;
 import io.synod.protocol.ConfigException;
 
-/** Prints errors of commands: one line for mistakes of the user, and a stack trace only for faults of Synod. */
+/** Prints the errors of commands: one line for a user's mistake, and a stack trace only for a fault in Synod. */
 public final class Mistakes implements IExecutionExceptionHandler, IParameterExceptionHandler
 {
     /**

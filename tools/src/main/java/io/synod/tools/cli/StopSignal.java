@@ -4,7 +4,7 @@ package io.synod.tools.cli;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Notices that the process is told to end (Ctrl-C, kill), and gives the command a moment to finish. */
+/** Detects a request to terminate the process (Ctrl-C, kill), and gives the command a moment to finish. */
 public final class StopSignal implements AutoCloseable
 {
     private static final long PATIENCE_MS = 2000;
@@ -36,7 +36,7 @@ public final class StopSignal implements AutoCloseable
         return isAsked;
     }
 
-    /** Says that the command has finished. */
+    /** Signals that the command has finished. */
     @Override
     public void close()
     {

@@ -68,7 +68,7 @@ public final class TimeOption
         throw new TypeConversionException("time=" + text + " must be above 0");
     }
 
-    /** A time for people, in the unit in which it was most likely given. */
+    /** Formats a duration in the unit in which it was most likely given. */
     public static String text(final long timeNs)
     {
         return timeNs % SECOND_NS == 0 ? timeNs / SECOND_NS + " s" : timeNs / MILLISECOND_NS + " ms";

@@ -14,7 +14,7 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
-/** What probing the members shows for certain about why a command got no response. */
+/** Explains why a command got no response, as far as probing the members shows it for certain. */
 public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, String noteOnCredentials)
 {
     public TimeoutDiagnosis(final List<MemberAddress> members, final Probes probes)

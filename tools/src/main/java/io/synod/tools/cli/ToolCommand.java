@@ -42,8 +42,8 @@ public abstract class ToolCommand
     }
 
     /**
-     * Warns of each of these options that was given. It is for combinations that a release accepted, and whose exit
-     * code must stay; a new option that cannot take effect is a {@link #mistake}.
+     * Warns about each of these options that was given. Use it for combinations that an earlier release accepted, and
+     * whose exit code must not change. A new option that cannot take effect is a {@link #mistake}.
      */
     protected final void warnIgnored(final String reason, final String... options)
     {

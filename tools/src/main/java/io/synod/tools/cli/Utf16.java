@@ -42,7 +42,7 @@ final class Utf16
         return line.length >= 4 && (isLatin(line, false) || (!hasLineFeed && isLatin(line, true)));
     }
 
-    /** The name for iconv of the encoding of a line that was recognized. */
+    /** The iconv name of the encoding of a line that was recognized as UTF-16. */
     static String encodingOf(final byte[] line)
     {
         if (hasMark(line))
@@ -58,7 +58,7 @@ final class Utf16
         return mark == 0xFEFF || mark == 0xFFFE;
     }
 
-    /** Any two ASCII letters are also a Chinese character, so a line that is text in UTF-8 does not count. */
+    /** Any two ASCII letters also encode a Chinese character in UTF-16, so a line that is text in UTF-8 is excluded. */
     private static boolean isText(final byte[] line, final boolean isBigEndian)
     {
         final int length = line.length & ~1;

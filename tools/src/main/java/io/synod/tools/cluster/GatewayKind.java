@@ -11,7 +11,9 @@ import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.GatewayOptions;
 
-/** The protocols that a server can offer. The state machine of a later one includes those of the earlier ones. */
+/**
+ * The protocols that a server can offer. The state machine of each constant includes those of the earlier constants.
+ */
 public enum GatewayKind
 {
     KAFKA("Kafka", GatewayOptions.KAFKA_LISTEN, "127.0.0.1:9092", "named logs"),

@@ -25,7 +25,7 @@ public final class Hangup
     {
     }
 
-    /** From now on the process survives SIGHUP, and keeps the signal for the listener. Call it as early as possible. */
+    /** Makes the process survive SIGHUP, and queues the signal for the listener. Call this as early as possible. */
     public static synchronized void defer()
     {
         if (!isInstalled)
@@ -55,7 +55,7 @@ public final class Hangup
             }
             catch (final RuntimeException ex)
             {
-                // The next signal must still be served.
+                // Keep the thread alive for the next signal.
                 Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), ex);
             }
         }

@@ -21,9 +21,9 @@ public interface MemberGateway extends AutoCloseable
     GatewayKind kind();
 
     /**
-     * Takes the values of {@code GatewayOptions}, before anything is opened.
+     * Applies the values of {@code GatewayOptions}, before anything is opened.
      *
-     * @throws ConfigException if they cannot work.
+     * @throws ConfigException if they are invalid.
      */
     void configure(InetSocketAddress address, OptionValues options);
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.OptionSettings;
 
-/** Which member a command runs or makes, and its other options. */
+/** The options that select which member a command runs or creates, and that member's other options. */
 public final class MemberSettings extends OptionSettings
 {
     @Option(names = "--id", paramLabel = "ID", description = "This member's id in --members.")

@@ -45,7 +45,7 @@ final class Server
         /** Reports that a gateway accepts connections. */
         void onListening(GatewayKind kind, String endpoint, NodeLogFormat log);
 
-        /** Whether the member only exists for a first try, and so is not announced in the log. */
+        /** Whether the member is a temporary one for a first trial, and so is not announced in the log. */
         default boolean isTrial()
         {
             return false;
@@ -189,7 +189,7 @@ final class Server
         }
         catch (final ConfigException ex)
         {
-            // Requests also fail when the log stops, and then that is what must be reported.
+            // Requests also fail when the log stops. In that case, report why it stopped instead.
             if (!isStopping && fault() == null)
             {
                 throw ex;

@@ -65,7 +65,7 @@ public record ServerOptions(
         }
         catch (final ConfigException tooLong)
         {
-            // Another option leaves no room for these defaults. An error with any other cause is thrown again here.
+            // These defaults conflict with another option. If the error had another cause, it is thrown again here.
             final NodeSetup setup = NodeSetup.load(member);
             return new ServerOptions(setup, null, gateways, kinds, member.containsKey(COMMAND_LENGTH) ? null :
                 "requests to the gateways are limited to " + setup.config().limits().maxCommandLength() + " bytes " +

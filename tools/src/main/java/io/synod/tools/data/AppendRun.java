@@ -21,7 +21,10 @@ import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
 
-/** Appends lines until they end, one is refused, or nothing is acknowledged for a timeout. One thread. */
+/**
+ * Appends lines until the input ends, a line is refused, or nothing is acknowledged within the timeout. Not
+ * thread-safe.
+ */
 final class AppendRun implements AckHandler
 {
     private static final long NEWS_NS = 2_000_000_000L;
@@ -60,7 +63,7 @@ final class AppendRun implements AckHandler
     private long refused;
 
     /**
-     * Makes a run.
+     * Creates a run.
      *
      * @param appender  used only by this run.
      * @param printer   prints the outcomes, and is closed at the end; null for none.
@@ -97,7 +100,7 @@ final class AppendRun implements AckHandler
         {
             final long beforeNs = nowNs;
             nowNs = System.nanoTime();
-            // A pause of this process does not count for the timeout.
+            // A pause of this process does not count toward the timeout.
             movedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
             int workCount = appender.poll(this);
             if (!wasConnected && appender.isConnected())
@@ -163,7 +166,7 @@ final class AppendRun implements AckHandler
         }
         else
         {
-            // A pause of the input does not count for the timeout.
+            // A pause of the input does not count toward the timeout.
             if (waiting.isEmpty())
             {
                 movedNs = nowNs;

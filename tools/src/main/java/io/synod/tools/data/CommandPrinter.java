@@ -8,10 +8,10 @@ import io.synod.CommandHandler;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.JsonLines;
 
-/** Prints the commands of the log, one in each line. */
+/** Prints the commands of the log, one per line. */
 interface CommandPrinter extends CommandHandler
 {
-    /** Prints text for people: sequence, time and command. */
+    /** Prints human-readable text: sequence, time and command. */
     static CommandPrinter text(final PrintWriter out)
     {
         return (sequence, timeNs, sessionId, buffer, offset, length) -> out.println(
@@ -20,8 +20,8 @@ interface CommandPrinter extends CommandHandler
     }
 
     /**
-     * Prints JSON for programs, one object in each line. A command that is not UTF-8 has the field {@code base64}
-     * instead of {@code text}.
+     * Prints JSON, one object per line. A command that is not UTF-8 has the field {@code base64} instead of
+     * {@code text}.
      */
     static CommandPrinter json(final PrintWriter out)
     {

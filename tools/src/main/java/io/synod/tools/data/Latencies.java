@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.HdrHistogram.Histogram;
 
-/** Records latencies, and prints their percentiles. One thread. */
+/** Records latencies, and prints their percentiles. Not thread-safe. */
 public final class Latencies
 {
     private static final long LONGEST_NS = TimeUnit.HOURS.toNanos(1);

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 import io.synod.transport.aeron.Daemon;
 
-/** Prints lines on a thread of its own, because the thread that polls an appender must not wait for a slow reader. */
+/** Prints lines on a dedicated thread, because the thread that polls an appender must not wait for a slow reader. */
 final class LinePrinter implements AutoCloseable
 {
     private static final int AHEAD = 1 << 14;
@@ -21,8 +21,8 @@ final class LinePrinter implements AutoCloseable
         1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemon("synod-output"));
 
     /**
-     * The writer is buffered, and only this printer uses it until it is closed. {@code isStopping} says when
-     * {@link #close} must no longer wait for the reader.
+     * The writer is buffered, and only this printer uses it until it is closed. Once {@code isStopping} returns true,
+     * {@link #close} no longer waits for the reader.
      */
     LinePrinter(final PrintWriter out, final BooleanSupplier isStopping)
     {
@@ -44,7 +44,7 @@ final class LinePrinter implements AutoCloseable
         }
     }
 
-    /** Whether too many lines wait for the reader. Further ones are still accepted. */
+    /** Whether too many lines wait for the reader. Further lines are still accepted. */
     boolean isFull()
     {
         return thread.getQueue().size() >= AHEAD;

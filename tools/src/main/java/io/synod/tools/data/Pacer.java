@@ -67,7 +67,6 @@ public final class Pacer
         startNs -= Math.max(0, dueNs(nowNs) - nowNs);
     }
 
-    /** Moves to the next command. */
     public void take()
     {
         taken++;

@@ -65,8 +65,8 @@ final class TailRun
     }
 
     /**
-     * Prints at most {@code limit} commands from a sequence on, which may be {@link #FIRST_KEPT}. Unless it follows, it
-     * ends at {@code endSequence}, the last command that is decided.
+     * Prints at most {@code limit} commands, starting at {@code fromSequence}, which may be {@link #FIRST_KEPT}. Unless
+     * it follows the log, it stops at {@code endSequence}, the last decided command.
      */
     int run(final long fromSequence, final long limit, final long endSequence) throws InterruptedException
     {
@@ -171,7 +171,7 @@ final class TailRun
     }
 
     /**
-     * Subscribes on another thread, because the lookup of a start knows neither the timeout nor Ctrl-C. Returns null
+     * Subscribes on another thread, because the lookup of a start ignores both the timeout and Ctrl-C. Returns null
      * after either; closing the log then ends the lookup.
      */
     private Subscription open(final Callable<Subscription> subscribe) throws InterruptedException
@@ -217,7 +217,7 @@ final class TailRun
         {
             final long beforeNs = nowNs;
             nowNs = System.nanoTime();
-            // A pause of this process or of its reader does not count for the timeout.
+            // A pause of this process or of its reader does not count toward the timeout.
             servedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
             final long next = subscription.nextSequence();
             final long rest = Math.min(limit - printed, throughSequence - next + 1);

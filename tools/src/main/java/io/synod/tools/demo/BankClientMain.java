@@ -32,7 +32,7 @@ final class BankClientMain
     {
     }
 
-    /** The argument is the list of members. It exits when its input ends. */
+    /** The argument is the member list. The process exits when its input ends. */
     @SuppressWarnings("FutureReturnValueIgnored")
     public static void main(final String[] args) throws Exception
     {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.demo;
 
-/** Gives the commands that the demo appends. */
+/** Supplies the commands that the demo appends. */
 interface CommandSource
 {
     /** The next command; null if there is none now. */

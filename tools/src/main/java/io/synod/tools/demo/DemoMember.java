@@ -44,7 +44,7 @@ final class DemoMember extends JavaProcess
         }
     }
 
-    /** Waits until it has ended. False if that takes too long, or the exit code is not 0. */
+    /** Waits for the process to exit. Returns false if that takes too long, or the exit code is not 0. */
     boolean awaitEnd()
     {
         return awaitEnd(STOP_TIMEOUT_S) && process() != null && process().exitValue() == Exit.OK;

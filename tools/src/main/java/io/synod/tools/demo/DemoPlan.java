@@ -49,7 +49,10 @@ final class DemoPlan
         }
     }
 
-    /** Also false if the system does not report it. A terminal then acts as an empty pipe until the user types. */
+    /**
+     * Also false if the system does not report whether the input is a terminal. A terminal then acts as an empty pipe
+     * until the user types.
+     */
     private static boolean isTerminal()
     {
         try

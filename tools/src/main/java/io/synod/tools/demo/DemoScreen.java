@@ -43,7 +43,6 @@ final class DemoScreen
         say(time(nowNs) + "  " + text);
     }
 
-    /** Prints the present state of the cluster. */
     void tick(final long nowNs, final DemoCluster cluster, final Load load)
     {
         final StringJoiner alive = new StringJoiner(" ");

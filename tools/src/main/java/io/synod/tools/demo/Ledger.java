@@ -33,7 +33,7 @@ final class Ledger
         return hash;
     }
 
-    /** Request ids come one after the other, from 1. */
+    /** Records an offered command. Request ids are consecutive, starting at 1. */
     void offer(final long requestId, final long hash, final long whenNs)
     {
         offered = Math.toIntExact(requestId);
@@ -80,7 +80,6 @@ final class Ledger
         return offered - acknowledged - unknown;
     }
 
-    /** The greatest acknowledged sequence. */
     long lastSequence()
     {
         return lastSequence;

@@ -10,7 +10,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.data.Latencies;
 import io.synod.tools.data.Pacer;
 
-/** Appends commands at a given rate, and records their outcomes. One thread. */
+/** Appends commands at a given rate, and records their outcomes. Not thread-safe. */
 final class Load implements AckHandler
 {
     private static final int AT_ONCE = 64;
@@ -53,13 +53,12 @@ final class Load implements AckHandler
         extra = command;
     }
 
-    /** When the last acknowledgement came. */
     long ackedNs()
     {
         return ackedNs;
     }
 
-    /** Takes no further commands. Those that were offered are still acknowledged. */
+    /** Stops offering commands. Those already offered are still acknowledged. */
     void end()
     {
         isEnding = true;
@@ -76,7 +75,7 @@ final class Load implements AckHandler
         return extra == null && (isEnding || next == null && source.isEnded());
     }
 
-    /** Whether a command waits because the appender does not take it now. */
+    /** Whether a command is waiting because the appender applies back-pressure. */
     boolean isHeldBack()
     {
         return next != null && !isEnding || extra != null;

@@ -12,7 +12,7 @@ final class PipedCommands implements CommandSource
     /** Null after the first line. */
     private CommandSource untilFirst;
 
-    /** {@code untilFirst} gives commands until the first line comes, and may be null. */
+    /** {@code untilFirst} supplies commands until the first line arrives, and may be null. */
     PipedCommands(final LineFeed lines, final CommandSource untilFirst)
     {
         this.lines = lines;
@@ -36,13 +36,13 @@ final class PipedCommands implements CommandSource
         return untilFirst == null && lines.isEnded();
     }
 
-    /** Whether a line was taken. */
+    /** Whether the commands now come only from the input. */
     boolean isBegun()
     {
         return untilFirst == null;
     }
 
-    /** Whether lines were not taken, or more may come. */
+    /** Whether lines are still waiting, or more may arrive. */
     boolean isMoreToCome()
     {
         return lines.waiting() > 0 || isBegun() && !lines.isEnded();

@@ -97,7 +97,7 @@ public abstract class DescribeTool extends LogsTool
         }
     }
 
-    /** The first names, and the number of the others. */
+    /** Lists the first few names, and the number of remaining ones. */
     public static String some(final List<String> names)
     {
         final int named = Math.min(names.size(), 5);

@@ -48,7 +48,7 @@ import io.synod.tools.cli.ToolCommand;
     })
 final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
 {
-    /** The catalog holds a query for each log in progress. */
+    /** Limits concurrency, because each log in progress keeps a query pending in the catalog. */
     private static final int MAX_IN_PROGRESS = 32;
 
     @Mixin

@@ -41,7 +41,7 @@ public final class LogSettings
     @Option(names = "--snapshot-interval", paramLabel = "SIZE", description = "Log growth between snapshots.")
     private String snapshotInterval;
 
-    /** Null unless the command line has it. */
+    /** Null unless it was given on the command line. */
     public Integer replicas()
     {
         return replicas;
@@ -53,7 +53,7 @@ public final class LogSettings
             snapshotInterval == null;
     }
 
-    /** Changes the options that the command line has. Throws {@link IllegalArgumentException} for an invalid value. */
+    /** Applies the options given on the command line. Throws {@link IllegalArgumentException} for an invalid value. */
     public LogOptions applyTo(final LogOptions current)
     {
         LogOptions options = replicas == null ? current : current.withReplicas(replicas);
@@ -105,7 +105,7 @@ public final class LogSettings
         return changes;
     }
 
-    /** The text is rounded, so it does not show every difference. */
+    /** Keeps the exact value for comparisons, because the text is rounded. */
     private record Value(Object exact, String text)
     {
         static Value ofSize(final OptionalLong bytes, final String absent)

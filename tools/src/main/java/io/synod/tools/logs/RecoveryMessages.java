@@ -14,14 +14,14 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.messaging.AtomicAppender;
 import io.synod.topics.format.TopicLogs;
 
-/** What {@code synod log recover} tells the operator before it acts. */
+/** The messages that {@code synod log recover} prints before it acts. */
 final class RecoveryMessages
 {
     private RecoveryMessages()
     {
     }
 
-    /** Lists a log's replicas, and says what is lost if it continues from one of them. */
+    /** Lists a log's replicas, and describes what is lost if the log continues from one of them. */
     static List<String> describe(final LogSurvivors found, final Optional<LogSurvivors.Replica> survivor)
     {
         final List<String> lines = new ArrayList<>();
@@ -58,7 +58,7 @@ final class RecoveryMessages
             "' and restore it from a backup");
     }
 
-    /** Says how the loss affects clients and other logs. */
+    /** Describes how the loss affects clients and other logs. */
     static List<String> consequences(final Collection<LogInfo> logs)
     {
         if (logs.isEmpty())

@@ -12,7 +12,7 @@ import io.synod.topics.RecordId;
 import io.synod.topics.TopicRecord;
 
 /**
- * Everything that one consumer group has done with one topic in a run, and the rules of
+ * Records everything that one consumer group does with one topic in a run, and checks the rules of
  * {@code docs/internals/topics.md}. The records of a partition are numbered from 1 without gaps.
  */
 final class GroupLedger
@@ -24,7 +24,7 @@ final class GroupLedger
     private static final class Turn
     {
         private final long token;
-        /** The number of the record that must come next; 0 if it may start with a repetition. */
+        /** The number of the record that must come next; 0 if the assignment may start with repeated records. */
         private long next;
         private boolean hasEndedInOrder;
 
@@ -68,11 +68,11 @@ final class GroupLedger
         partition.newest.next = previous.hasEndedInOrder ? previous.next : 0;
     }
 
-    /** The consumer gives up a partition while nothing fails. */
+    /** Records that the consumer gives up a partition while there are no faults. */
     void onOrderlyEnd(final Assignment assignment)
     {
         final Turn turn = partitions.get(assignment.partition()).newest;
-        // A turn that has started with repetitions may also end before it has caught up.
+        // An assignment that started with repeated records may end before it has caught up.
         turn.hasEndedInOrder |= turn.token == assignment.fencingToken() &&
             turn.next == partitions.get(assignment.partition()).processed.size() + 1;
     }
@@ -83,7 +83,7 @@ final class GroupLedger
         return assignment.fencingToken() < partitions.get(assignment.partition()).newest.token;
     }
 
-    /** A handler has a record. Unless it finishes the record, the same one must come again. */
+    /** Records a delivery to a handler. Unless the handler finishes the record, it must be delivered again. */
     void onRecord(
         final Assignment assignment, final TopicRecord<String> record, final long number, final boolean isFinished)
     {

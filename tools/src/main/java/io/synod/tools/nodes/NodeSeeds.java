@@ -12,8 +12,8 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.tools.bank.TransactionSeeds;
 
 /**
- * The scenario {@code nodes}: transactions, a topic with a consumer group, atomic appends to a second topic, exactly-
- * once processing, and logs that come and go, all on the same simulated nodes.
+ * The scenario {@code nodes}: transactions, a topic with a consumer group, atomic appends to a second topic,
+ * exactly-once processing, and logs that come and go, all on the same simulated nodes.
  */
 public final class NodeSeeds
 {

@@ -162,7 +162,7 @@ final class TransformWorkload
         }
     }
 
-    /** Transforms all inputs up to a last one in each partition, and then reads the outputs up to a last one. */
+    /** Appends a final input to each partition, transforms all inputs up to it, and then reads back the outputs. */
     private CompletableFuture<?> finish()
     {
         final long[] doneThrough = new long[PARTITIONS];

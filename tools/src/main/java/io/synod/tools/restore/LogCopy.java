@@ -76,7 +76,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
         return new LogCopy(name, newOptions, input, summary, through);
     }
 
-    /** Whether retention may delete restored commands although nothing is appended. */
+    /** Whether retention may delete restored commands even if nothing is appended. */
     boolean expires()
     {
         return expires(options);

@@ -61,7 +61,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         }
     }
 
-    /** Looks up the log. If an interrupted restore has left it to the members, waits until they succeed or fail. */
+    /** Looks up the log. If the members are still creating it for an interrupted restore, waits for the outcome. */
     Optional<LogInfo> awaitCreation(final LogCopy copy) throws InterruptedException
     {
         final Optional<LogInfo> found = tool.await(logs.find(copy.name()));
@@ -140,7 +140,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         tool.complain("dropped the log '" + log.name() + "' of an interrupted restore");
     }
 
-    /** Drops a temporary log, or says how to. */
+    /** Drops a temporary log. If that fails, prints how to drop it. */
     void cleanUp(final LogInfo log) throws InterruptedException
     {
         try

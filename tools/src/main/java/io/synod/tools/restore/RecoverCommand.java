@@ -78,7 +78,7 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
             "--replace.")
     private Path second;
 
-    /** With several survivors, the file is the last of these. */
+    /** Further arguments. With several survivors, the last one is the output file. */
     @Parameters(index = "2..*", hidden = true)
     private List<Path> others = new ArrayList<>();
 

@@ -29,7 +29,7 @@ import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.cluster.MemberSettings;
 import io.synod.tools.cluster.ServerOptions;
 
-/** Makes the directory of a new member from a backup. */
+/** Creates the data directory of a new member from a backup. */
 @Command(
     name = "restore",
     description = {

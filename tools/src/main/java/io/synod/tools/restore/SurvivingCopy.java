@@ -23,7 +23,7 @@ final class SurvivingCopy implements LogCopy
     final int memberId;
     final Survivor.Reach reach;
     final long certainSequence;
-    /** Whether damage has cost the last entries. */
+    /** Whether the last entries were lost to damage. */
     final boolean isCutShort;
 
     private final int id;
@@ -50,7 +50,7 @@ final class SurvivingCopy implements LogCopy
         }
     }
 
-    /** Returns the copy that has more. The first may be null. */
+    /** Returns the more complete copy. {@code first} may be null. */
     static SurvivingCopy better(final SurvivingCopy first, final SurvivingCopy second)
     {
         return first == null || second.reach.isBeyond(first.reach) ||

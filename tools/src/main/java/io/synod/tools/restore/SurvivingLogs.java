@@ -54,7 +54,7 @@ final class SurvivingLogs
         hosts.keySet().removeIf(id -> id == Catalog.ID || catalog.isDropped(id));
     }
 
-    /** The most recent catalog that can be replayed is used. */
+    /** Reads the most recent copy of the catalog that can be replayed. */
     private void readCatalog(final List<Path> itsHosts)
     {
         final List<String> reasons = new ArrayList<>();
@@ -117,7 +117,10 @@ final class SurvivingLogs
         }
     }
 
-    /** A node writes a plan only after its catalog has the entry, so the entry is at least as new. Null if unknown. */
+    /**
+     * Prefers the catalog's entry, which is at least as new as a node's plan, because a node writes a plan only after
+     * its catalog has the entry. Returns null if the log is unknown.
+     */
     private LogPlan planOf(final int id)
     {
         final CatalogEntry entry = catalog.entry(id);

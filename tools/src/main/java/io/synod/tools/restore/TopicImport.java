@@ -49,7 +49,7 @@ final class TopicImport
         logs = steps.logs();
     }
 
-    /** Takes the partitions in their order, followed by the log of the groups. */
+    /** {@code copies} has the partitions in order, followed by the log of the groups. */
     void restore(final List<LogCopy> copies) throws IOException, InterruptedException
     {
         final LogCopy first = copies.get(0);
@@ -165,7 +165,7 @@ final class TopicImport
         }
     }
 
-    /** Removes the consumers of the original topic, and lets the offsets fit the new logs. */
+    /** Removes the consumers of the original topic, and adapts the offsets to the new logs. */
     private void rewriteGroups() throws InterruptedException
     {
         try (Store store = Store.on(tool.await(logs.logAsync(names.groups()))))
@@ -181,7 +181,10 @@ final class TopicImport
         }
     }
 
-    /** The topic may have gained partitions during the backup. The copy lacks them, and may gain others. */
+    /**
+     * Deletes the offsets of partitions that were added during the backup. The copy lacks these partitions, and may
+     * later get different ones with the same numbers.
+     */
     private Op rewritten(final StoredGroups.Entry entry)
     {
         final GroupKeys keys = entry.keys();

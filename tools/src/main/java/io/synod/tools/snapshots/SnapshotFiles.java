@@ -61,7 +61,7 @@ final class SnapshotFiles
         }
     }
 
-    /** A dropped log of the same name may not be deleted yet. It has a lower id. */
+    /** Searches from the highest id, because a dropped log with the same name and a lower id may still exist. */
     private Path replicaDirectory()
     {
         final LogDirectories logs = new LogDirectories(directory);

@@ -29,7 +29,7 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
-/** Has members take a snapshot now. */
+/** Asks members to take a snapshot now. */
 @Command(
     name = "take",
     description = {

@@ -40,7 +40,7 @@ public final class MissingParts
         return (name + "/").startsWith(prefix) || prefix.startsWith(name + "/");
     }
 
-    /** Returns what follows from dropping a log; empty if it is not part of a topic or store. */
+    /** Describes the consequence of dropping a log; empty if the log is not part of a topic or store. */
     public static Optional<String> afterDropOf(final LogInfo log)
     {
         return TopicLogs.owning(log).map(names -> new TopicGap(names.topic(), List.of(log.name())))

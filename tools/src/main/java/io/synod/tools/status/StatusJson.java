@@ -22,7 +22,7 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.keys.Keys;
 
-/** Prints the status as JSON for programs, one object in each line. */
+/** Prints the status as JSON, one object per line. */
 public final class StatusJson
 {
     private StatusJson()

@@ -17,7 +17,7 @@ import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.Keys;
 
-/** Prints the status as a table for people. */
+/** Prints the status as a human-readable table. */
 final class StatusTable
 {
     private static final String ROW = "%-7s %-22s %-10s %-8s %14s %10s  %-10s %8s %8s  %s";

@@ -108,7 +108,7 @@ final class TopScreen
         return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
     }
 
-    /** Each character of the alignment stands for a column: left or right. The last column is cut if necessary. */
+    /** Each character of {@code alignment} aligns one column left or right. The last column is cut if necessary. */
     private void addTable(final String alignment, final List<List<String>> rows)
     {
         final StringJoiner format = new StringJoiner(GAP);

@@ -73,7 +73,7 @@ public final class ConsumerGroupCommand extends CommandGroup
             }
         }
 
-        /** Says why each unknown lag is unknown, and returns the exit code. */
+        /** Explains each unknown lag, and returns the exit code. */
         final int explainUnknown(final Topics topics, final List<GroupStatus> groups) throws InterruptedException
         {
             if (groups.stream().noneMatch(group -> group.lag() == PartitionStatus.UNKNOWN))

@@ -77,7 +77,7 @@ final class TopicAlterCommand extends TopicsTool
         return new TopicParts(names, await(logs().list(names.prefix())));
     }
 
-    /** Compares every log, so that the rest of an interrupted change is shown too. */
+    /** Compares every log, so that the completion of an earlier interrupted change is reported too. */
     private void report(final TopicParts before) throws InterruptedException
     {
         final Map<String, LogOptions> old =

@@ -68,7 +68,6 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
             "Default: 10s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(10);
 
-    /** Returns the exit code. */
     abstract int run(Store store, List<BranchTable> tables)
         throws InterruptedException, ExecutionException, TimeoutException;
 

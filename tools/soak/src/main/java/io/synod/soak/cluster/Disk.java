@@ -11,7 +11,7 @@ import io.synod.testkit.JavaProcess;
 /** A member's disk: a tmpfs where this process may mount one, and otherwise a directory. */
 public final class Disk
 {
-    /** Only used pages take memory. It is so large that {@code synod doctor} does not warn of its growth. */
+    /** So large that {@code synod doctor} does not warn that the disk is filling up. Only used pages take memory. */
     private static final String SIZE = "size=256g";
 
     private final Path path;
@@ -31,7 +31,7 @@ public final class Disk
         return isMounted;
     }
 
-    /** Leaves no free space: shrinks the file system, and gives the rest to another file. */
+    /** Leaves no free space: shrinks the file system, and fills the remainder with a ballast file. */
     public void fill() throws IOException
     {
         final long used = Files.getFileStore(path).getTotalSpace() - Files.getFileStore(path).getUnallocatedSpace();
@@ -57,14 +57,13 @@ public final class Disk
         return path.toFile().getUsableSpace();
     }
 
-    /** The files of the member that contain a text. */
+    /** The member's files that contain the text. */
     public List<String> filesWith(final String text) throws IOException
     {
         final ProcessBuilder grep = new ProcessBuilder("grep", "-rlsF", text, data().toString());
         return shell.run(grep, "grep").output().lines().toList();
     }
 
-    /** The member's data directory. */
     public Path data()
     {
         return path.resolve("data");
@@ -75,7 +74,7 @@ public final class Disk
         shell.must("rm", "-rf", data().toString());
     }
 
-    /** Unmounts the disk. Its files stay at the same path, if they are wanted. */
+    /** Unmounts the disk. With {@code isKept}, its files stay at the same path. */
     void release(final boolean isKept) throws IOException
     {
         if (isMounted)

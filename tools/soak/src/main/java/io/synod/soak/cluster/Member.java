@@ -60,13 +60,12 @@ public final class Member
         return id;
     }
 
-    /** The disk that holds the data directory. */
     public Disk disk()
     {
         return disk;
     }
 
-    /** For signals. */
+    /** The process, for sending signals. */
     public JavaProcess process()
     {
         return process;
@@ -131,13 +130,13 @@ public final class Member
         process.awaitEnd(EXIT_SECONDS);
     }
 
-    /** From now on, the process may exit by itself. */
+    /** Marks an exit of the process as expected from now on. */
     public void expectExit()
     {
         isExitExpected = true;
     }
 
-    /** Whether the process has exited without a reason. */
+    /** Whether the process has exited unexpectedly. */
     public boolean hasDied()
     {
         return !isExitExpected && process.hasDied();

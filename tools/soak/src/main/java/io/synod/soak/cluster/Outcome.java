@@ -10,7 +10,6 @@ package io.synod.soak.cluster;
  */
 public record Outcome(String command, int exitCode, String output)
 {
-    /** Whether it has exited with 0. */
     public boolean isSuccess()
     {
         return exitCode == 0;

@@ -9,14 +9,14 @@ final class Entry
     final String id;
     final String log;
     final long sentNs;
-    /** When it was first acknowledged, delivered or found. From then on it must exist. */
+    /** When the record was first acknowledged, delivered or found. From then on it must exist. */
     long confirmedNs = NOT_YET;
-    /** The start of the latest audit that has found it. */
+    /** The start time of the latest audit that found the record. */
     long foundNs = Long.MIN_VALUE;
     boolean isAcknowledged;
-    /** The writer was told that it was not written. */
+    /** Whether the writer got a response that the record was not written. */
     boolean isRefused;
-    /** It is gone, and a command has announced that. */
+    /** Whether the record is gone, and an operator's command announced that loss. */
     boolean isLost;
 
     Entry(final String id, final String log, final long sentNs)

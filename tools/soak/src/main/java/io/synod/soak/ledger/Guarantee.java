@@ -4,12 +4,12 @@ package io.synod.soak.ledger;
 /** What a consumer promises. */
 public enum Guarantee
 {
-    /** It reports each delivery, and may repeat one. */
+    /** The consumer reports each delivery, and may repeat one. */
     AT_LEAST_ONCE,
 
-    /** It writes a copy of each record, and an audit finds exactly one. */
+    /** The consumer writes a copy of each record, and an audit finds exactly one copy. */
     EXACTLY_ONCE,
 
-    /** The same, but its position is in the cluster: a restore repeats what it has handled since the backup. */
+    /** Exactly once, but the position is stored in the cluster, so a restore repeats the records since the backup. */
     EXACTLY_ONCE_UNTIL_RESTORED
 }

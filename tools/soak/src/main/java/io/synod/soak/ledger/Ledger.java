@@ -41,7 +41,7 @@ public final class Ledger
         entriesOf(stream).put(id, new Entry(id, log, timeNs));
     }
 
-    /** The writer was told that the record is written. */
+    /** Records that the writer received an acknowledgement. */
     public synchronized void onAcknowledged(final String stream, final String id, final long timeNs)
     {
         final Entry entry = entriesOf(stream).get(id);
@@ -49,7 +49,7 @@ public final class Ledger
         entry.confirm(timeNs);
     }
 
-    /** The writer was told that the record is not written, and that a retry is safe. */
+    /** Records that the writer received a response that the record was not written, and that a retry is safe. */
     public synchronized void onRefused(final String stream, final String id)
     {
         final Entry entry = entriesOf(stream).get(id);
@@ -68,26 +68,26 @@ public final class Ledger
         ids.forEach(id -> onSeen(receipts.stream, id, timeNs));
     }
 
-    /** Excuses what a drop has deleted. */
+    /** Permits the loss of the records that a drop has deleted. */
     public synchronized void announceDrop(final String name, final long droppedNs)
     {
         losses.add(Loss.ofDrop(name, droppedNs));
     }
 
-    /** Excuses what was confirmed after the backup began, and the repeats that follow from that. */
+    /** Permits the loss of the records confirmed after the backup began, and the resulting repeated deliveries. */
     public synchronized void announceRestore(final long backupNs, final long stoppedNs)
     {
         losses.add(Loss.ofRestore(backupNs, stoppedNs));
         consumers.values().forEach(receipts -> receipts.onRestore(backupNs));
     }
 
-    /** Excuses what one log has confirmed after the point to which {@code restore --through} takes it back. */
+    /** Permits the loss of the records that one log confirmed after the point of {@code restore --through}. */
     public synchronized void announceEarlierEnd(final String log, final long pointNs, final long stoppedNs)
     {
         losses.add(new Loss(log::equals, pointNs, stoppedNs));
     }
 
-    /** An audit that ran between two times has found these ids in a stream, or in the copy of a consumer. */
+    /** Records the ids that an audit found in a stream, or in a consumer's copy of it. */
     public synchronized void onAudit(final String name, final List<String> ids, final long startNs, final long endNs)
     {
         final Map<String, Integer> counts = new HashMap<>();

@@ -12,13 +12,13 @@ import java.util.function.Predicate;
  */
 public record Loss(Predicate<String> logs, long sinceNs, long untilNs)
 {
-    /** A log, or all logs of a topic, were dropped by a command that has returned at this time. */
+    /** The loss of a log, or of all logs of a topic, through a drop command that returned at {@code droppedNs}. */
     public static Loss ofDrop(final String name, final long droppedNs)
     {
         return new Loss(log -> log.equals(name) || log.startsWith(name + "/"), Long.MIN_VALUE, droppedNs);
     }
 
-    /** A backup that began at the first time replaces a cluster that was stopped at the second. */
+    /** The loss when a backup begun at {@code backupNs} replaces a cluster that was stopped at {@code stoppedNs}. */
     public static Loss ofRestore(final long backupNs, final long stoppedNs)
     {
         return new Loss(log -> true, backupNs, stoppedNs);
@@ -26,7 +26,7 @@ public record Loss(Predicate<String> logs, long sinceNs, long untilNs)
 
     boolean covers(final Entry entry)
     {
-        // A record that has survived the loss is not excused later.
+        // A record that was found after the loss may not disappear later.
         return logs.test(entry.log) && entry.sentNs <= untilNs && entry.confirmedNs >= sinceNs &&
             entry.foundNs <= untilNs;
     }

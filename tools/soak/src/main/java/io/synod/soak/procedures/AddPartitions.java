@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Adds a partition to the topic, under open clients or while none runs. No consumer may skip its first records. */
+/** Adds a partition to the topic, with or without running clients. No consumer may skip its first records. */
 final class AddPartitions implements Procedure
 {
     /** Each check waits for a record in every partition, so more would slow the run down. */

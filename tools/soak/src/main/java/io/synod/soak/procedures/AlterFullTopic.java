@@ -13,7 +13,7 @@ final class AlterFullTopic implements Procedure
 {
     private static final int RECORD_LENGTH = 100_000;
 
-    /** Three times the cap. */
+    /** The records amount to three times the topic's size cap. */
     private static final int RECORDS = 500;
     private static final long FREED_BYTES = 8 << 20;
 
@@ -37,7 +37,7 @@ final class AlterFullTopic implements Procedure
         {
             member.disk().fill();
         }
-        // It uses up the preallocated files, and cannot finish.
+        // The producer uses up the preallocated files, and cannot finish.
         rig.cluster().synod("topic produce " + topic + " --file drops --quiet --timeout 5s");
         rig.expectUnhealthySoon("all disks are full");
 

@@ -23,7 +23,7 @@ final class ExceedRights implements Procedure
             return;
         }
         final String other = Orders.GROUPS.get(0);
-        // The name of its own group is a prefix of the other's.
+        // The name of the consumer's own group is a prefix of the other group's name.
         final Grant consumer =
             new Grant(rig.newName("consumer"), "--grant consume=" + Orders.TOPIC + ":" + other.substring(0, 4));
         Files.writeString(rig.shell().directory().resolve("forged"), "forged\n");

@@ -9,7 +9,7 @@ import io.synod.soak.cluster.Member;
 import io.synod.soak.cluster.Outcome;
 import io.synod.soak.rig.Rig;
 
-/** Lets the records of an idle topic expire, by chance across a crash, and searches the disks for them. */
+/** Lets the records of an idle topic expire, sometimes across a crash, and searches the disks for them. */
 final class ExpireTopic implements Procedure
 {
     @Override

@@ -24,7 +24,7 @@ final class FillDisk implements Procedure
         {
             member.disk().fill();
         }
-        // It cannot finish if all disks are full.
+        // The append cannot finish if all disks are full.
         rig.cluster().synod("append --file filler --timeout 5s");
         rig.expectUnhealthySoon("a disk is full");
         rig.idle(2, 8);

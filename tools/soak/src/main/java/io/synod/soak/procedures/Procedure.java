@@ -6,7 +6,7 @@ import java.util.Locale;
 
 import io.synod.soak.rig.Rig;
 
-/** What an operator does, or what happens to a machine. Add it to {@link #all}, and it meets every workload. */
+/** An operator's action, or a failure of a machine. Add a new one to {@link #all} to run it with every workload. */
 public interface Procedure
 {
     static List<Procedure> all()
@@ -26,6 +26,6 @@ public interface Procedure
         return getClass().getSimpleName().replaceAll("(?<=.)([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** Applies it to a healthy cluster of three members. It leaves three running, and need not wait for them. */
+    /** Runs on a healthy cluster of three members. Must leave three members running, but need not wait for them. */
     void apply(Rig rig) throws Exception;
 }

@@ -15,7 +15,7 @@ import io.synod.soak.rig.Rig;
  */
 final class Recover implements Procedure
 {
-    /** The ledger excuses only what was confirmed this long before the loss, or later. */
+    /** The ledger permits the loss only of records confirmed at most this long before the failure, or after it. */
     private static final int MOST_LAG_SECONDS = 10;
     private static final int INCOMPLETE = 5;
 

@@ -39,7 +39,7 @@ class Restore implements Procedure
         rig.insist("backup --replace " + backup);
     }
 
-    /** Further options, each after a space, from the output of {@code restore --check}. */
+    /** Derives further restore options from the output of {@code restore --check}. Each starts with a space. */
     String restoreOptions(final String check)
     {
         return "";

@@ -40,7 +40,7 @@ final class RestoreThrough extends Restore
             .orElseThrow(() -> new IllegalStateException("there is no range for " + LOG + " in:\n" + check));
     }
 
-    /** A snapshot may have passed the last good command meanwhile. */
+    /** Adjusts {@code --through}, because a snapshot may by now be newer than the last good command. */
     @Override
     String restoreOptions(final String check)
     {

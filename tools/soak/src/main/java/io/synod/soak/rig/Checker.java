@@ -17,7 +17,10 @@ import io.synod.soak.cluster.Outcome;
 import io.synod.soak.ledger.Ledger;
 import io.synod.soak.workloads.XaTransfers;
 
-/** Checks the three rules after a procedure, and lets stopped clients continue as their errors say. */
+/**
+ * Checks the three rules of docs/internals/soak.md after a procedure, and follows the advice in the errors of stopped
+ * clients.
+ */
 public final class Checker
 {
     private static final Pattern RESTORED_BRANCH =
@@ -27,7 +30,9 @@ public final class Checker
     private final Ledger ledger;
     /** The steps that this check has printed. */
     private final Set<String> printed = new HashSet<>();
-    /** A client may notice a loss only after a lease has expired, so a loss explains the stops of two checks. */
+    /**
+     * A client may notice a loss only after a lease has expired, so a loss may stop clients in two consecutive checks.
+     */
     private int lossesBeforePreviousCheck;
     private int lossesBeforeThisCheck;
 
@@ -120,7 +125,7 @@ public final class Checker
         return Rig.problemOf(list);
     }
 
-    /** Looks several times, because a transaction that is just committing also leaves the databases unequal. */
+    /** Checks several times, because the databases also differ briefly while a transaction commits. */
     private boolean isCommittedElsewhere(final String database)
     {
         return IntStream.range(0, 10).allMatch(attempt ->

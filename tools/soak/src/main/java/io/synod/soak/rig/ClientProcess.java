@@ -43,7 +43,7 @@ public final class ClientProcess
         reader.start();
     }
 
-    /** For signals. */
+    /** The process, for sending signals. */
     public JavaProcess process()
     {
         return process;
@@ -56,7 +56,7 @@ public final class ClientProcess
         reader.join();
     }
 
-    /** Gives an order, and returns its failure if there is one. */
+    /** Sends an order to the process, and returns its failure, if any. */
     Optional<String> order(final String order) throws IOException, InterruptedException
     {
         process.process().getOutputStream().write((order + "\n").getBytes(UTF_8));
@@ -86,7 +86,7 @@ public final class ClientProcess
             {
                 final String[] fields = line.split("\t", -1);
                 final Event event = Event.valueOf(fields[0]);
-                // All audits together would grow with the square of the run's length.
+                // Omit the ids of audits, whose total size would be quadratic in the run's length.
                 out.write((event == Event.FOUND ? line.substring(0, line.lastIndexOf('\t')) : line) + "\n");
                 out.flush();
                 onEvent(event, Long.parseLong(fields[1]), List.of(fields).subList(2, fields.length));

@@ -138,7 +138,7 @@ public final class Rig
             .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("synod-"))
             .collect(Collectors.joining(File.pathSeparator, clientVersion.clientClassPath() + File.pathSeparator, ""));
         final ProcessBuilder builder = JavaProcess.command(options, classPath, Application.class.getName());
-        // It has many more busy threads than a member, and would otherwise starve the members on a slow machine.
+        // The application has many more busy threads than a member, and would starve the members on a slow machine.
         builder.command().addAll(0, List.of("nice", "-n", "5"));
         final ClientProcess process = new ClientProcess(name, builder, shell.directory(), ledger);
         started.add(process);
@@ -188,7 +188,6 @@ public final class Rig
         return clients;
     }
 
-    /** The members and the command. */
     public Cluster cluster()
     {
         return cluster;
@@ -241,7 +240,7 @@ public final class Rig
         await(() -> problemOf(cluster.synod(arguments)));
     }
 
-    /** Drops a log or a topic with a command, and lets the ledger excuse the records that it had. */
+    /** Drops a log or a topic with a command, and permits the loss of its records in the ledger. */
     public void drop(final String kind, final String name) throws IOException
     {
         shell.say("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
@@ -249,14 +248,14 @@ public final class Rig
         losses++;
     }
 
-    /** Lets the ledger excuse what a restore, whose command has succeeded, has lost. */
+    /** Permits, in the ledger, the losses of a successful restore. */
     public void onRestored(final long backupNs, final long stoppedNs)
     {
         ledger.announceRestore(backupNs, stoppedNs);
         losses++;
     }
 
-    /** Recovers a log whose survivor has every acknowledged record. Clients may stop, but no loss is excused. */
+    /** Recovers a log whose survivor has every acknowledged record. Clients may stop, but no record may be lost. */
     public void recoverLog(final String name) throws IOException
     {
         shell.say("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
@@ -321,7 +320,7 @@ public final class Rig
         expectUnhealthy(fault, Duration.ZERO);
     }
 
-    /** The same, for a fault that the members must notice first. */
+    /** Like {@link #expectUnhealthy(String)}, for a fault that the members need time to notice. */
     public void expectUnhealthySoon(final String fault) throws IOException, InterruptedException
     {
         expectUnhealthy(fault, DETECTION);
@@ -346,7 +345,7 @@ public final class Rig
         }
     }
 
-    /** The failure of a command, if it has failed, as {@link #await} takes it. */
+    /** The command's failure as a list of problems for {@link #await}; empty if it succeeded. */
     public static List<String> problemOf(final Outcome outcome)
     {
         return outcome.isSuccess() ? List.of() : List.of(outcome.toString());

@@ -190,8 +190,8 @@ public final class Application
     }
 
     /**
-     * Sends one record after a pause, and reports the outcome. It throws only if the failure is permanent, so that a
-     * writer keeps its handles through all others.
+     * Sends one record after a pause, and reports the outcome. Throws only if the failure is permanent, so that a
+     * writer keeps its handles across transient failures.
      */
     static void write(final String stream, final String id, final String log, final Task.Body send) throws Exception
     {

@@ -21,7 +21,7 @@ import io.synod.transactions.Transaction;
 public final class BankReports implements Workload
 {
     private static final Grant READER = new Grant("bank-reader", "--may read --logs " + Bank.STORE + "/");
-    /** The members are not upgraded yet, or the manual says to read again. */
+    /** The reasons that mean that the members are not upgraded yet, or that the read should be retried. */
     private static final Set<Reason> EXPECTED = Set.of(Reason.UNSUPPORTED, Reason.TRUNCATED, Reason.CLUSTER_REPLACED);
 
     private interface Step
@@ -57,7 +57,7 @@ public final class BankReports implements Workload
         });
     }
 
-    /** It also deletes the account's receipts and writes them again, which must lose none. */
+    /** Also deletes the account's receipts and writes them again, which must not lose any. */
     private static String transfer(final Transaction tx, final String from, final String to, final String id)
     {
         final KeyRange range = KeyRange.prefix(from + "/");

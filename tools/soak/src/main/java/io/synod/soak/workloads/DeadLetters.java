@@ -39,7 +39,7 @@ final class DeadLetters implements Workload
         }
         application.consume(GROUP, Orders.TOPIC, () ->
         {
-            // A confined failure has only a text. Without confinement, the same failure reaches the operator.
+            // A confined failure provides only a message. Without confinement, the same failure reaches the operator.
             for (final boolean isConfined : List.of(true, false))
             {
                 new Inspector(Orders.open(application.client(GRANT), TOPIC), isConfined)

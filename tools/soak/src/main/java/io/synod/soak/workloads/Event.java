@@ -31,7 +31,7 @@ public enum Event
     /** The failure of an order, or an empty field. */
     DONE;
 
-    /** Not buffered, so that a killed process has reported all that it has done. */
+    /** Unbuffered, so that a killed process has reported everything that it did. */
     private static final PrintStream PIPE = new PrintStream(new FileOutputStream(FileDescriptor.out), false, UTF_8);
 
     void report(final Object... fields)

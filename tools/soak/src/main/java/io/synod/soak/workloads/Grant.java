@@ -10,7 +10,7 @@ package io.synod.soak.workloads;
  */
 public record Grant(String name, String rights, String least)
 {
-    /** For what only Java can create. */
+    /** For creating objects that only the Java API can create. */
     public static final Grant CREATOR = new Grant("creator", "--may append,read,administer --logs *");
 
     /** For audits. Even a transaction that only reads a partitioned store needs {@code append}. */

@@ -90,7 +90,7 @@ final class Imports implements Workload
             {
                 Application.await(producer.append(number, ("duplicate-" + number).getBytes(UTF_8)));
             }
-            // After a timeout the last number lags, and the next opening settles it.
+            // After a timeout, the last number lags behind. Reopening the producer resolves that.
             for (int pair = 0; pair < PAIRS_PER_EPOCH && producer.lastNumber() == last + 2L * pair; pair++)
             {
                 final String id = application.newId();

@@ -29,7 +29,7 @@ final class Inspector
     private final Topic deadLetters;
     private final boolean isConfined;
 
-    // The monitor guards these. The keys are partitions.
+    // Guarded by this object's monitor. The maps are keyed by partition.
     private final Map<Integer, Long> unfinished = new HashMap<>();
     private final Map<Integer, Long> finishedThrough = new HashMap<>();
     /** A thread that has lost its lease may still get one record after another thread has paused the partition. */

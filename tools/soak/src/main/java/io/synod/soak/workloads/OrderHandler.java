@@ -74,7 +74,7 @@ interface OrderHandler
                 return false;
             }
         }
-        // Larger batches take less of a slow machine.
+        // Larger batches use less CPU on a slow machine.
         Thread.sleep(700);
         return true;
     }
@@ -87,7 +87,7 @@ interface OrderHandler
         }
         catch (final PartitionException ex)
         {
-            // The error says where to continue. The next result then replaces the stored position.
+            // The error names the sequence at which to resume. The next result then replaces the stored position.
             task.stop(ex);
             consumer.assignment(ex.partition()).ifPresent(assignment -> assignment.seek(ex.resumeSequence()));
         }

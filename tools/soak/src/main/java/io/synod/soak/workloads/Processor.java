@@ -74,7 +74,7 @@ final class Processor implements Workload
         return batch;
     }
 
-    /** As the manual describes it. */
+    /** Stores a {@link LogPosition}, as the manual describes. */
     private static final class ByPosition implements OrderHandler
     {
         private final AtomicAppender appender;
@@ -104,7 +104,7 @@ final class Processor implements Workload
         }
     }
 
-    /** As the manual of the last release describes it. */
+    /** Stores a sequence, as the manual of the last release describes. */
     private static final class BySequence implements OrderHandler
     {
         private final AtomicAppender appender;

@@ -37,7 +37,7 @@ final class Task implements Runnable
         this.body = body;
     }
 
-    /** Whether an application would simply carry on: the manual says that the failure passes without an operator. */
+    /** Whether an application would simply retry, because the manual describes the failure as needing no operator. */
     static boolean isTransient(final Throwable thrown)
     {
         return causesOf(thrown).anyMatch(cause -> cause instanceof TimeoutException || cause instanceof IOException ||

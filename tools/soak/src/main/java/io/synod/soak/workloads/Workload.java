@@ -7,7 +7,7 @@ import java.util.Map;
 import io.synod.NamedLogs;
 import io.synod.node.SynodClient;
 
-/** One way to use Synod. Add it to {@link #all}, and it meets every procedure. */
+/** One way to use Synod. Add a new one to {@link #all} to run it with every procedure. */
 public interface Workload
 {
     static List<Workload> all()
@@ -29,7 +29,7 @@ public interface Workload
         return List.of();
     }
 
-    /** Creates, once, what no command can create. */
+    /** Creates, once, the objects that no {@code synod} command can create. */
     default void create(final Application application, final NamedLogs logs) throws Exception
     {
         // Most workloads need nothing.
@@ -38,6 +38,9 @@ public interface Workload
     /** Registers its consumers, and starts its tasks. */
     void start(Application application) throws Exception;
 
-    /** Reads back all that it has stored, with a new client. Returns the ids by stream, or by consumer for a copy. */
+    /**
+     * Reads back everything that the workload has stored, with a new client. Returns the ids by stream, or by consumer
+     * for a copy.
+     */
     Map<String, List<String>> audit(Application application, SynodClient auditor) throws Exception;
 }

@@ -155,7 +155,7 @@ public final class XaTransfers implements Workload
         return found;
     }
 
-    /** As the manual describes it. */
+    /** Stores a {@link LogPosition}, as the manual describes. */
     private final class ByPosition implements OrderHandler
     {
         private final Map<Integer, LogPosition> stored = new HashMap<>();
@@ -177,7 +177,7 @@ public final class XaTransfers implements Workload
         }
     }
 
-    /** As the manual of the last release describes it. */
+    /** Stores a sequence, as the manual of the last release describes. */
     private final class BySequence implements OrderHandler
     {
         private final long[] stored = new long[Orders.PARTITIONS];
