@@ -19,7 +19,7 @@ final class Alterations
     {
     }
 
-    /** Says why a change is not allowed; null if it is. */
+    /** Returns why a change is not allowed; null if it is allowed. */
     static String refusalOf(final LogOptions before, final LogOptions after)
     {
         if (!before.machine().equals(after.machine()))

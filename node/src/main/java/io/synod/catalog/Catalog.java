@@ -46,9 +46,12 @@ public final class Catalog
     private final IdRanges dropped = new IdRanges();
     /** Why recent creations failed, by name, for the clients that wait for them. */
     private final Map<String, String> failures = new LinkedHashMap<>();
-    /** For each node, the revision at which its mark last changed: positive while it drains, else negated. */
+    /**
+     * For each node, the revision at which its drain mark last changed: positive while it drains, and otherwise
+     * negated.
+     */
     private final long[] drainRevisions = new long[Long.SIZE];
-    /** For each node, the epoch of log 0 in which it was marked; 0 if it does not drain. */
+    /** For each node, the epoch of log 0 in which it was marked for draining; 0 if it is not draining. */
     private final int[] drainEpochs = new int[Long.SIZE];
     /** The last epoch of the catalog's membership in which a learner's promotion was cancelled. */
     private int unsafeEpoch;
@@ -177,7 +180,7 @@ public final class Catalog
         return draining;
     }
 
-    /** Moves the ids of changed entries into a set, and returns the revision that they lead up to. */
+    /** Moves the ids of changed entries into a set, and returns the revision that includes these changes. */
     synchronized long takeChanged(final Set<Integer> into)
     {
         into.addAll(changed);
@@ -369,7 +372,7 @@ public final class Catalog
         }
         else if (nextId < Integer.MAX_VALUE)
         {
-            // The first founders may still form the log, so other founders need another id.
+            // The original founders may still form the log, so a different set of founders needs a new id.
             drop(entry);
             put(new CatalogEntry(
                 nextId++, entry.name(), entry.options(), entry.token(), revision, placement, LogMembership.NONE, 0, 0));

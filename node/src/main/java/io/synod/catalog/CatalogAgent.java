@@ -20,7 +20,10 @@ public final class CatalogAgent
     private static final int MAX_UPDATES = 128;
     private static final long SWEEP_NS = 1_000_000_000L;
 
-    /** With hundreds of logs, sweeps are this far apart for each, up to a limit, so that an idle node stays idle. */
+    /**
+     * With hundreds of logs, the sweep interval grows by this much per log, up to a limit, so that an idle node stays
+     * idle.
+     */
     private static final long SWEEP_PER_LOG_NS = 4_000_000L;
     private static final long MAX_SWEEP_NS = 5_000_000_000L;
     /** A founder that has lost its directory is refused by the existing catalog well within this time. */
@@ -45,7 +48,7 @@ public final class CatalogAgent
     private volatile Catalog local = new Catalog();
     /** The request in flight, if any. */
     private CompletableFuture<byte[]> request;
-    /** Whether that request is for the revision. */
+    /** Whether the request in flight asks for the catalog's revision. */
     private boolean isAsking;
     private boolean isRevisionKnown;
     /** The agent acts only on a catalog of at least this revision, which it asks for when it starts. */
@@ -55,7 +58,10 @@ public final class CatalogAgent
     private volatile boolean isUnformed;
     private boolean wasFounding;
     private long foundingSinceNs;
-    /** Shrinks after a failure, because {@code limits.maxCommandLength} may be small. */
+    /**
+     * The maximum number of updates per command. It shrinks after a failure, because {@code limits.maxCommandLength}
+     * may be small.
+     */
     private int batchLimit = MAX_UPDATES;
     /** The revision that includes this node's last updates. */
     private long updatedRevision;
@@ -124,7 +130,7 @@ public final class CatalogAgent
         return replica != null && !replica.isBusy() && !replica.isAdmitted() && replica.fault() == null;
     }
 
-    /** Does what is due. Returns the longest time until the next call. */
+    /** Does the work that is due. Returns the maximum time until the next call. */
     public long work(final long nowNs)
     {
         final Replicas.Local nodes = replicas.nodes();
@@ -220,7 +226,7 @@ public final class CatalogAgent
             new Planner(catalog, nodes.membership(), nodes.heard(), presence.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
-        // A node that has just started does not hear all others yet.
+        // A node that has just started has not heard from all other nodes yet.
         final boolean mayConclude = own.isLeader() && MemberSet.contains(presence.steady(), nodeId);
         pending.removeIf(id ->
         {

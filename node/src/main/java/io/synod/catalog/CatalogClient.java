@@ -54,11 +54,14 @@ public final class CatalogClient
             })
             .whenComplete((entry, failure) -> startCreations(null));
         startCreations(turn);
-        // A caller that cancels its future must not cancel the step that passes the turn on.
+        // Return a copy, so that a caller's cancellation does not cancel the step that starts the next creation.
         return created.copy();
     }
 
-    /** Queues a creation, or ends one if the turn is null. A loop, because creations can fail at once. */
+    /**
+     * Queues a creation, or completes one if {@code turn} is null. Loops instead of recursing, because creations can
+     * fail immediately.
+     */
     private void startCreations(final CompletableFuture<Void> turn)
     {
         synchronized (waiting)

@@ -13,7 +13,6 @@ public record LogMembership(int epoch, long voters, long learners)
     /** The membership of a log that is not formed, or of a replica that is not admitted. */
     public static final LogMembership NONE = new LogMembership(0, MemberSet.EMPTY, MemberSet.EMPTY);
 
-    /** Returns the voters and the learners. */
     public long members()
     {
         return voters | learners;

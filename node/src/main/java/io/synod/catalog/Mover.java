@@ -21,7 +21,7 @@ final class Mover
     private static final int MAX_DOUBLINGS = 6;
     private static final long FORGET_NS = 600_000_000_000L;
 
-    /** Changes and handovers wake their logs and sync their disks, so a node starts at most 200 a second. */
+    /** Changes and handovers wake their logs and cause fsyncs, so a node starts at most 200 per second. */
     private static final long PACE_NS = 5_000_000L;
     private static final int BURST = 16;
 

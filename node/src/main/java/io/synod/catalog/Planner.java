@@ -80,7 +80,10 @@ final class Planner
         }
     }
 
-    /** Forming a log takes all its founders, so others are chosen if one goes down. A majority is enough to begin. */
+    /**
+     * Chooses the founders of a log. Forming the log needs all of them, so they are chosen again if one goes down. It
+     * is enough to place a majority of the replicas.
+     */
     private long founders(final CatalogEntry entry)
     {
         final long present = entry.wanted().voters();
@@ -93,7 +96,10 @@ final class Planner
         return MemberSet.size(founders) > size / 2 ? founders : present;
     }
 
-    /** A node that is down keeps its replicas until an operator removes it. */
+    /**
+     * Returns the voters after missing replicas are replaced. A node that is down keeps its replicas until an operator
+     * removes it.
+     */
     private long repaired(final CatalogEntry entry)
     {
         final long kept = entry.wanted().voters() & nodes.members() & ~draining;
@@ -102,7 +108,7 @@ final class Planner
         return trimmed(entry, kept == entry.wanted().voters() ? filled : fill(entry, filled, running));
     }
 
-    /** Gives up the replicas that a log no longer needs: first those that cannot vote now. */
+    /** Removes the replicas that a log no longer needs, starting with those that cannot vote now. */
     private long trimmed(final CatalogEntry entry, final long chosen)
     {
         final long usable = available & entry.actual().voters() & ~entry.absent();

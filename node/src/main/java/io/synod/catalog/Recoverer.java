@@ -44,10 +44,10 @@ final class Recoverer
     }
 
     /**
-     * Takes the next step for one log.
+     * Performs the next step for one log.
      *
-     * @param local null if the log has no replica here; not busy.
-     * @return whether the recovery has charge of the replica, so that nothing else may open, move or delete it.
+     * @param local null if the log has no replica here; never busy.
+     * @return whether the recovery controls the replica, so that nothing else may open, move or delete it.
      */
     boolean recover(
         final CatalogEntry entry, final Recovery recovery, final Replicas.Local local, final List<Update> updates)
@@ -86,8 +86,9 @@ final class Recoverer
     }
 
     /**
-     * A replica that cannot open has no known epoch, but may hold commands that the survivor lacked. It must not be
-     * deleted like one that has moved away. A failed newcomer must not displace what was set aside before.
+     * A replica that cannot open has no known epoch, but may hold commands that the survivor lacked, so it must not be
+     * deleted like a replica that has moved away. A replica that failed while joining must not replace a directory that
+     * was set aside earlier.
      */
     private boolean mayBeObsolete(final CatalogEntry entry, final Recovery recovery, final Replicas.Local local)
     {
@@ -116,7 +117,7 @@ final class Recoverer
         }
     }
 
-    /** Reading a whole journal takes long, and is of no use while the replica is empty or hears a majority. */
+    /** Reading a whole journal is slow, and unnecessary while the replica is empty or is in contact with a majority. */
     private CompletableFuture<Salvage.Contents> inspect(final int id, final Replicas.Local local)
     {
         final boolean isNeedless = local != null && local.fault() == null && (!local.isAdmitted() ||

@@ -57,7 +57,7 @@ record Recovery(Inquiry inquiry, Order order)
         return membership.epoch() > 0 && membership.epoch() < order.firstEpoch();
     }
 
-    /** A stopped replica counts, because a restart brings its vote back without any loss. */
+    /** A stopped replica counts toward the majority, because a restart restores its vote without any loss. */
     boolean hasMajority(final CatalogEntry entry)
     {
         LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();

@@ -49,8 +49,8 @@ public final class RecoveryClient
     }
 
     /**
-     * Says why a log cannot be continued alone; null if it can. A log with an outbox would reuse the numbers of lost
-     * messages, and its targets would discard new messages as duplicates.
+     * Returns why a log cannot be continued from one replica; null if it can. A log with an outbox would reuse the
+     * numbers of lost messages, and its targets would discard new messages as duplicates.
      */
     public static String obstacleOf(final LogInfo log)
     {
@@ -102,7 +102,7 @@ public final class RecoveryClient
         return answer.entries().get(0);
     }
 
-    /** If another client's order has used up the inquiry, this starts a new one. */
+    /** If another client's recovery order has consumed the inquiry, this starts a new one. */
     private CompletableFuture<Answer> examine(final String name)
     {
         return catalog.submit(new Request.Examine(LogNames.check(name)))

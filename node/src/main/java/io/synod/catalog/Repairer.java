@@ -22,7 +22,10 @@ final class Repairer
 
     private final int nodeId;
     private final Salvage salvage;
-    /** A disk that damages the replacement too must not make the node copy the log again and again. */
+    /**
+     * The logs whose replica was already replaced, so that a disk that also damages the replacement does not cause
+     * endless copying.
+     */
     private final Set<Integer> replaced = new HashSet<>();
     private final Map<Integer, Long> settledNs = new HashMap<>();
 
@@ -60,7 +63,7 @@ final class Repairer
         return salvage.isDamaged(entry.id());
     }
 
-    /** Unless the log works without it, a damaged replica may be the best copy that is left, and stays in place. */
+    /** Sets a damaged replica aside only if the log works without it. Otherwise it may be the best remaining copy. */
     boolean replace(final CatalogEntry entry)
     {
         final boolean isDue = !replaced.contains(entry.id()) && salvage.isServing(entry);

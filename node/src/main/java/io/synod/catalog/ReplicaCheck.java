@@ -37,8 +37,8 @@ public final class ReplicaCheck
     /** The logs that had a directory at startup. */
     private final Set<Integer> stored;
     /**
-     * The logs that readiness depends on: those that counted on this node at startup, or in which it has voted since.
-     * So a new log, or a further replica of an old one, does not take a serving node out of service.
+     * The logs that readiness depends on: those that relied on this node at startup, or in which it has voted since. So
+     * a new log, or an additional replica of an existing log, does not take a serving node out of service.
      */
     private final Set<Integer> expected = new HashSet<>();
     private Set<Integer> lackingBefore = Set.of();
@@ -116,8 +116,9 @@ public final class ReplicaCheck
     }
 
     /**
-     * A voter that has lost its replica of the catalog is never excused: it cannot know what else it has lost. A
-     * founder waits until all members have the option {@code namedLogs}, so it must let them restart.
+     * A voter that has lost its replica of the catalog is never treated as ready, because it cannot know what else it
+     * has lost. A founder waits until all members have the option {@code namedLogs}, so it must not block their
+     * restarts.
      */
     private boolean isCatalogHopeless(final Replicas.Local nodes, final boolean hasLeader)
     {
@@ -132,7 +133,9 @@ public final class ReplicaCheck
         return nowNs - hopeless.get(id) >= PATIENCE_NS;
     }
 
-    /** A log that only moves here still has all its voters elsewhere, so it does not count on this node. */
+    /**
+     * Whether a log relies on this node. A log that is only moving here does not, because all its voters are elsewhere.
+     */
     private boolean isOwed(final CatalogEntry entry, final Replicas.Local local, final long eligible)
     {
         final long actual = entry.actual().voters();

@@ -7,13 +7,13 @@ import java.util.Map;
 
 import io.synod.protocol.MemberSet;
 
-/** Opens and deletes this node's replicas as the catalog says, and reports those that it lacks. */
+/** Opens and deletes this node's replicas as the catalog requires, and reports the missing ones. */
 final class ReplicaKeeper
 {
     /** How many replicas copy their logs at once. */
     static final int MAX_JOINING = 8;
 
-    /** A replica that is not admitted by then may have no leader, and no longer holds up others. */
+    /** A replica that is not admitted within this time may have no leader, and no longer blocks other replicas. */
     private static final long ADMISSION_NS = 3_000_000_000L;
     private static final long COPY_NS = 60_000_000_000L;
     private static final int MAX_CAUSE_LENGTH = 300;
@@ -97,14 +97,14 @@ final class ReplicaKeeper
         }
     }
 
-    /** If the log is to return to this node, a replica from before its removal must make way for an empty one. */
+    /** If the log is to return to this node, a replica from before its removal must be replaced by an empty one. */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
         return !MemberSet.contains(entry.actual().members(), nodeId) &&
             (!isWanted || (local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch()));
     }
 
-    /** The log exists, so this node only joins it: a founder could form an empty log in its place. */
+    /** The log already exists, so this node must only join it: founding it could form an empty log in its place. */
     private void join(
         final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
     {
@@ -127,7 +127,7 @@ final class ReplicaKeeper
         }
     }
 
-    /** Reports that the replica is admitted, once the catalog knows the membership that says so. */
+    /** Reports that the replica is admitted, once the catalog has recorded the membership that includes it. */
     private boolean confirm(final CatalogEntry entry, final Replicas.Local local, final List<Update> updates)
     {
         final boolean isAbsent = MemberSet.contains(entry.absent(), nodeId);

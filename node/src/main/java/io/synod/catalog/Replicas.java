@@ -11,15 +11,14 @@ public interface Replicas
     /**
      * The state of a replica that has a directory.
      *
-     * @param isBusy    whether it is being opened or deleted. The other components then mean nothing.
-     * @param isJoining whether it was opened to join its log, and not to found it.
-     * @param founders  means nothing if it is joining.
-     * @param membership      the newest membership that it would still know after a crash; {@link LogMembership#NONE}
-     *     until it has
-     *                  founded the log or was admitted.
-     * @param heard     the members that it hears, itself included.
-     * @param fault     why it has stopped; null while it runs.
-     * @param isRemoved whether it has stopped because the log's membership no longer includes it.
+     * @param isBusy     whether it is being opened or deleted. The other components are then undefined.
+     * @param isJoining  whether it was opened to join its log, and not to found it.
+     * @param founders   undefined if it is joining.
+     * @param membership the newest membership that it would still know after a crash; {@link LogMembership#NONE} until
+     *                   it has founded the log or was admitted.
+     * @param heard      the members that it hears from, including itself.
+     * @param fault      why it has stopped; null while it runs.
+     * @param isRemoved  whether it has stopped because the log's membership no longer includes it.
      */
     record Local(
         boolean isBusy,
@@ -31,7 +30,6 @@ public interface Replicas
         String fault,
         boolean isRemoved)
     {
-        /** A replica that is being opened or deleted. */
         public static final Local BUSY = new Local(true, false, 0, LogMembership.NONE, false, 0, null, false);
 
         boolean isAdmitted()
@@ -49,15 +47,18 @@ public interface Replicas
         return null;
     }
 
-    /** The catalog knows that all nodes run release 0.2.0 or later. May be called repeatedly. */
+    /** Called when the catalog knows that all nodes run release 0.2.0 or later. May be called repeatedly. */
     default void onUpgraded()
     {
     }
 
-    /** Gives a replica the entry's options, durably. Cheap if it has them. The caller repeats this every second. */
+    /**
+     * Durably applies the entry's options to a replica. Cheap if they are unchanged. The caller repeats this every
+     * second.
+     */
     default void alter(final CatalogEntry entry)
     {
-        // A replica that is only a model has no options.
+        // A simulated replica has no options.
     }
 
     /** Returns the ids of the logs that have a directory here. */
@@ -66,7 +67,7 @@ public interface Replicas
     /** Returns null if the log has no directory here. */
     Local replica(int id);
 
-    /** Says why this node cannot host one more replica, of a new log or of an existing one; null if it can. */
+    /** Returns why this node cannot host one more replica, of a new log or of an existing one; null if it can. */
     default String refusalOfReplica(final boolean isNewLog)
     {
         return null;

@@ -71,7 +71,7 @@ sealed interface Request
     {
     }
 
-    /** Takes the place of a {@link Page} from a client with grants, on the member that answers it. */
+    /** Replaces a {@link Page} from a client with grants, on the member that answers it. */
     record VisiblePage(Page page, Grants grants) implements Request
     {
     }
@@ -81,7 +81,7 @@ sealed interface Request
     {
     }
 
-    /** Takes the place of a command or query that the client's credentials do not allow. */
+    /** Replaces a command or query that the client's credentials do not allow. */
     record Refused(String cause) implements Request
     {
     }

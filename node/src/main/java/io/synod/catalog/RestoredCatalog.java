@@ -17,7 +17,7 @@ public final class RestoredCatalog
     private final int[] members;
     private final List<byte[]> commands = new ArrayList<>();
 
-    /** Takes the {@link MemberSet} of the new cluster. */
+    /** {@code members} is the {@link MemberSet} of the new cluster. */
     public RestoredCatalog(final long members)
     {
         this.members = IntStream.range(0, Long.SIZE).filter(id -> MemberSet.contains(members, id)).toArray();

@@ -42,7 +42,7 @@ public final class Zones
         return new Zones(copy);
     }
 
-    /** Forgets nodes that were removed, because a new node may take the id of one. */
+    /** Forgets nodes that were removed, because a new node may reuse one of their ids. */
     Zones without(final long nodes)
     {
         final Site[] copy = sites.clone();

@@ -32,10 +32,10 @@ import io.synod.transport.client.StartFound;
 @Internal
 public final class AdminRequests implements AdminReplyInbox
 {
-    /** Instead of a member id: the current leader, whichever member that is. */
+    /** A pseudo member id for the current leader, whichever member that is. */
     public static final int LEADER = -2;
 
-    /** Instead of a member id: every member. */
+    /** A pseudo member id for all members. */
     public static final int ALL = -3;
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -158,7 +158,7 @@ public final class AdminRequests implements AdminReplyInbox
 
     private boolean trySend(final int memberId)
     {
-        // A member at its connection limit still replies to an administrator, who may be investigating that.
+        // A member at its connection limit still replies to an administrator, who may be investigating the limit.
         if (!members.isServing(memberId) && !members.isRefusing(memberId))
         {
             return false;

@@ -45,7 +45,10 @@ public final class ClientCore extends MemberCore
     private boolean isSessionWanted;
     /** Null unless the sessions are a producer's. */
     private ProducerCore producer;
-    /** The leader has closed a producer's session unasked, which it does only for a group that fits no entry. */
+    /**
+     * Whether the leader has closed a producer's session without a request, which it does only for a group that is too
+     * large for an entry.
+     */
     private boolean wasGroupRejected;
     private long knownChanges;
 

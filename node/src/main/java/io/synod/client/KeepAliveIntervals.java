@@ -53,7 +53,7 @@ final class KeepAliveIntervals
 
     /**
      * The interval between attempts to connect to a replica of a named log. It starts short, because a log that was
-     * just created opens within milliseconds. It ends long for a replica that the client can do without.
+     * just created opens within milliseconds. It grows longer if the client already has a leader.
      */
     long searchIntervalNs(final long soughtNs, final boolean hasLeader)
     {

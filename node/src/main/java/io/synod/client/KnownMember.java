@@ -20,7 +20,7 @@ final class KnownMember
     ClusterMembers cluster;
     long heardNs = LONG_AGO;
     long connectSentNs = LONG_AGO;
-    /** When the first unanswered Connect was sent; {@link #LONG_AGO} if there is none. */
+    /** When the first unanswered Connect message was sent; {@link #LONG_AGO} if there is none. */
     long soughtSinceNs = LONG_AGO;
     long keepAliveSentNs = LONG_AGO;
     /** When the last part of a long answer arrived. */

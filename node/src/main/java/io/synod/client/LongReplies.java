@@ -42,7 +42,7 @@ final class LongReplies
         }
     }
 
-    /** By member; null until a first part comes. */
+    /** The incomplete answers, by member; null until the first part arrives. */
     private Int2ObjectHashMap<Answer> begun;
 
     /**

@@ -20,7 +20,6 @@ import io.synod.transport.client.Refusals;
 @Internal
 public final class Members
 {
-    /** No member. */
     public static final int NOBODY = -1;
 
     private final MemberLinks links;
@@ -344,7 +343,7 @@ public final class Members
         return isFull ? Appender.CONNECTION_LIMIT : Appender.NOT_CONNECTED;
     }
 
-    /** Grows whenever requests that were sent may have to be sent again. */
+    /** A counter that increases whenever requests may have to be resent. */
     public long changes()
     {
         return changes;

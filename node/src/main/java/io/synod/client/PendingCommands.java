@@ -284,7 +284,7 @@ final class PendingCommands
         refuse(window.groupSize(window.firstRequestId()), reason);
         if (producer != null)
         {
-            // The numbers of its later commands no longer follow the last one.
+            // The numbers of the producer's later commands now leave a gap.
             refuseAll(ProducerCore.OUT_OF_ORDER);
         }
     }

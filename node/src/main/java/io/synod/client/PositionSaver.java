@@ -14,14 +14,14 @@ import io.synod.transport.client.SavedPosition;
 @Internal
 public final class PositionSaver
 {
-    /** Instead of a sequence: removes the name. */
+    /** A pseudo sequence that removes the name. */
     public static final long REMOVE = 0;
 
     private final ClientCore core;
     private SavedPosition saved;
     private long refusal;
 
-    /** Its requests replace any other request of {@link ClientCore#admin}. */
+    /** Creates a saver. Its requests replace any other request of {@link ClientCore#admin}. */
     public PositionSaver(final ClientCore core)
     {
         this.core = core;

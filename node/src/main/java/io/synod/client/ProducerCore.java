@@ -63,7 +63,7 @@ public final class ProducerCore
         return name;
     }
 
-    /** For any thread, as are the next three methods. */
+    /** Any thread may call this and the next three methods. */
     public long epoch()
     {
         return epoch;
@@ -105,11 +105,11 @@ public final class ProducerCore
     }
 
     /**
-     * Judges an append while a session is open.
+     * Validates an append while a session is open.
      *
      * @param inFlight the number of commands that wait for their acknowledgement.
-     * @return 0 if it has the next numbers; or a code of this class; or {@link Appender#BACK_PRESSURED} for a duplicate
-     *         of commands that are still in flight.
+     * @return 0 if the append has the next numbers; or a code of this class; or {@link Appender#BACK_PRESSURED} for a
+     *     duplicate of commands that are still in flight.
      */
     long judge(final long firstNumber, final int count, final int inFlight)
     {
@@ -193,7 +193,7 @@ public final class ProducerCore
         return false;
     }
 
-    /** The other codes, such as for a full disk, are temporary. */
+    /** Fails the producer if the code is permanent. Other codes, such as the one for a full disk, are temporary. */
     private void onObstacle(final long code)
     {
         if (code == Proposal.NOT_OWNER)

@@ -247,7 +247,7 @@ final class RequestSender
 
     /**
      * A group that exceeds the limit of requests in flight is sent alone. The members then forget the sequences of its
-     * first requests, but these follow from the last one's.
+     * first requests, but the client derives them from the sequence of the last one.
      */
     private boolean sendGroup(final int size, final long oldest, final long limit, final int maxCommandLength)
     {

@@ -49,7 +49,7 @@ final class RetryAllowance
         return !hasSample && !hasTimedOut && timedId != 0 && deliveryNsPerByte == 0;
     }
 
-    /** The timed request has left the network. */
+    /** Called when the transport has delivered the timed request. */
     void onDelivered(final long nowNs)
     {
         deliveryNsPerByte = sample(nowNs);

@@ -29,7 +29,7 @@ public final class StartFinder
     private boolean isAnyTooOld;
     private long firstResultNs;
 
-    /** Its requests replace any other request of {@link ClientCore#admin}. */
+    /** Creates a finder. Its requests replace any other request of {@link ClientCore#admin}. */
     public StartFinder(final ClientCore core)
     {
         this.core = core;

@@ -240,7 +240,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Commands of an earlier attempt arrive before those of the current one. They count as progress, because giving up
+     * Commands of an earlier attempt arrive before those of the current one. They count as progress, because a timeout
      * now would only start another attempt.
      */
     private void onUnwantedCommands(final int memberId)

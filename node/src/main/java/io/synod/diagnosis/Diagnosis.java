@@ -69,7 +69,7 @@ public final class Diagnosis
     }
 
     /**
-     * Whether members are reachable, but none answers. The cluster may be healthy then, and refuse only this client.
+     * Whether members are reachable, but none answers. The cluster may then be healthy, and reject only this client.
      */
     private boolean isRefused()
     {

@@ -12,10 +12,10 @@ import io.synod.transport.client.MemberStatus;
 /** Finds out whether the logs of a member will fill its disk. */
 final class LogDiagnosis
 {
-    /** Early enough that it can wait overnight. */
+    /** Warns early enough that the fix can wait until the next day. */
     static final long SOON_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
-    /** One may fail, and the next one may be late because the log grows fast. */
+    /** Tolerates one failed snapshot, and a next one that is late because the log grows fast. */
     static final int MISSED_SNAPSHOTS_LIMIT = 3;
 
     private LogDiagnosis()

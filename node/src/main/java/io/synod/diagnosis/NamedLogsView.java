@@ -78,7 +78,7 @@ public final class NamedLogsView
         return byMember.values().stream().mapToInt(count).max().orElse(0);
     }
 
-    /** A lower bound if the members have left out different logs. */
+    /** The number of logs with problems. It is a lower bound if the members have omitted different logs. */
     private int troubled()
     {
         return Math.max(greatest(NamedLogsStatus::troubled), troubles().size());

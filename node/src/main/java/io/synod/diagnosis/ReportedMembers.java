@@ -72,7 +72,7 @@ final class ReportedMembers
         return size() / 2 + 1;
     }
 
-    /** Number of voters that run. One that was not asked counts if another member hears it. */
+    /** The number of running voters. A voter that was not asked counts if another member hears from it. */
     int present()
     {
         return MemberSet.size((reached | heard & ~asked) & voters);
@@ -83,13 +83,13 @@ final class ReportedMembers
         return MemberSet.size((answering | heard & ~asked) & voters);
     }
 
-    /** Whether it was asked, but is not a member of the cluster. */
+    /** Whether a node was asked, but is not a member of the cluster. */
     boolean isStranger(final MemberAnswer answer)
     {
         return (bitOf(answer) & members) == 0;
     }
 
-    /** Whether another member hears it, which means that it runs. */
+    /** Whether another member hears from this one, which means that it is running. */
     boolean isHeard(final MemberAnswer answer)
     {
         return (bitOf(answer) & heard) != 0;

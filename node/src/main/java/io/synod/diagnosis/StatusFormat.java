@@ -54,7 +54,7 @@ public final class StatusFormat
         }
     }
 
-    /** Members that agree with each other may still all have missed the operator's last change. */
+    /** Compares the members' keys with the operator's file, because all members may have missed the last change. */
     private static void compareKeyFile(
         final String file, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
@@ -75,7 +75,7 @@ public final class StatusFormat
         return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
     }
 
-    /** A hint on how credentials may explain that no member answers. Members never report that to strangers. */
+    /** A hint that wrong credentials may be why no member answers. Members never report that to unknown clients. */
     public static String perhaps(final String keys)
     {
         return keys.isEmpty() ?
@@ -195,7 +195,7 @@ public final class StatusFormat
             .mapToLong(answer -> answer.status().decidedSequence).max().orElse(0);
     }
 
-    /** The member that says it leads at the greatest ballot; null if none does. */
+    /** The member that reports that it leads at the highest ballot; null if there is none. */
     public static <A extends MemberAnswer> A leader(final List<A> answers)
     {
         return answers.stream()

@@ -190,7 +190,7 @@ public final class ApplierAgent implements Agent
             reader.releaseTruncated();
             applied = mayApply && mailbox.limit().reclaim() ? 1 : 0;
         }
-        // Wake it first, because a query may take long.
+        // Wake the replica thread first, because a query may take a long time.
         outbox.wakeReplica();
         applied += mayApply ? queries.work() : 0;
         snapshots.end();

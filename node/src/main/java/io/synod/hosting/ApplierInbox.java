@@ -52,7 +52,7 @@ public final class ApplierInbox
     }
 
     /**
-     * A client has the answers up to a request. The message may be dropped, because the client repeats it.
+     * Reports that a client has the answers up to a request. The message may be dropped, because the client repeats it.
      *
      * @param requestId inclusive.
      */
@@ -62,9 +62,10 @@ public final class ApplierInbox
     }
 
     /**
-     * A client lacks the answers from a request on. The message may be dropped, because the client repeats it.
+     * Reports that a client lacks the answers from a request on. The message may be dropped, because the client repeats
+     * it.
      *
-     * @param requestId the first missing one.
+     * @param requestId the first request whose answer is missing.
      */
     public void putAsked(final long sessionId, final long requestId)
     {

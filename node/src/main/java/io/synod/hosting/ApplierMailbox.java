@@ -42,7 +42,7 @@ public final class ApplierMailbox
     /**
      * Creates an empty mailbox.
      *
-     * @param reports takes errors that do not stop the member.
+     * @param reports receives errors that do not stop the member.
      * @param replica the replica thread.
      */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica)

@@ -92,7 +92,9 @@ final class ApplierOutbox implements ReplySink
         isOnReplica = isThere;
     }
 
-    /** Hands the reply that waits straight to the host, unless it would overtake one in the ring. */
+    /**
+     * Hands the waiting reply directly to the replica thread's handler, unless it would overtake a reply in the ring.
+     */
     private boolean trySend()
     {
         if (waitingType == RESULT && ring.isEmpty() &&
@@ -182,7 +184,7 @@ final class ApplierOutbox implements ReplySink
         }
     }
 
-    /** Only a leader sends it, but the command may be older than its leadership. */
+    /** Resends an answer. Only a leader sends it, but the command may be from before its leadership. */
     @Override
     public void onResultAgain(
         final long sessionId,

@@ -96,7 +96,9 @@ final class GrowingRing
         return count == 0 && wasPadding(ring, position) ? controlledRead(handler) : count;
     }
 
-    /** A read that meets only the padding at the ring's end reports no work, and a shared thread would not return. */
+    /**
+     * A read that consumes only the padding at the ring's end reports no work, so a shared thread would not read again.
+     */
     private boolean wasPadding(final OneToOneRingBuffer ring, final long position)
     {
         return mayGrow && ring.consumerPosition() != position;

@@ -17,7 +17,7 @@ public final class HeapBudget
 
     // The following are fractions of the heap. States may take 0.6 of it.
 
-    /** What replicas take beyond this is deducted from what states may take. */
+    /** Heap that replicas use beyond this fraction is deducted from the heap that states may use. */
     private static final double REPLICAS_BESIDE_STATES = 0.15;
     private static final double MAX_REPLICAS = 0.5;
     private static final double MAX_FOR_NEW_LOGS = 0.75;
@@ -28,7 +28,7 @@ public final class HeapBudget
     private final AtomicLong total = new AtomicLong();
     private volatile int replicas;
 
-    /** The argument is the heap that is left for all state machines together. */
+    /** {@code heapBytes} is the heap that is available to all state machines together. */
     public HeapBudget(final long heapBytes)
     {
         this.heapBytes = heapBytes;
@@ -51,13 +51,13 @@ public final class HeapBudget
         return (int)Math.min(Integer.MAX_VALUE, (long)(heapBytes * MAX_REPLICAS) / REPLICA_BYTES);
     }
 
-    /** The bytes that the state of a new log may take. */
+    /** The number of bytes that the state of a new log may use. */
     public long freeForNewLogs()
     {
         return Math.max(0, (long)(heapBytes * MAX_FOR_NEW_LOGS) - replicas * REPLICA_BYTES - total.get());
     }
 
-    /** Says why the node cannot host one more replica, of a new log or of an existing one; null if it can. */
+    /** Returns why the node cannot host one more replica, of a new log or of an existing one; null if it can. */
     public String refusalOfReplica(final boolean isNewLog)
     {
         final int count = replicas;
@@ -69,7 +69,7 @@ public final class HeapBudget
             "restart the member with a larger -Xmx";
     }
 
-    /** Replaces the bytes that were counted for a state with what it uses now, and returns that. */
+    /** Replaces the bytes that were counted for a state with its current usage, and returns that usage. */
     long update(final StateLimit limit, final long counted)
     {
         final long used = Math.max(0, limit.heapBytes());

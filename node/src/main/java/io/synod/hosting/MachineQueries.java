@@ -66,7 +66,6 @@ final class MachineQueries
         return mailbox.inbox().readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
     }
 
-    /** Whether any query is deferred. */
     boolean areWaiting()
     {
         return !waiting.isEmpty();

@@ -15,7 +15,6 @@ import io.synod.diagnosis.ClusterSample;
  */
 public record ClusterView(ClusterSample look, List<Lag> subscriptions, String problem)
 {
-    /** Nothing is known yet. */
     public static final ClusterView EMPTY = new ClusterView(null, null, null);
 
     /** How many commands a named subscription has yet to process, by the position that it saved last. */

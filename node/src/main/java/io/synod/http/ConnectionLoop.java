@@ -43,10 +43,10 @@ final class ConnectionLoop implements Runnable
     private volatile boolean isStopped;
 
     /**
-     * Takes over a bound channel.
+     * Takes ownership of a bound channel.
      *
      * @param timeoutNs the time in which a client must read a response and send its next request.
-     * @param handlers  gets each request, and an action to run on any thread when the response is complete.
+     * @param handlers  receives each request, and an action to run on any thread when the response is complete.
      */
     ConnectionLoop(
         final ServerSocketChannel listener, final long timeoutNs, final BiConsumer<BufferedExchange, Runnable> handlers)

@@ -128,7 +128,10 @@ public final class MemberPages implements AutoCloseable
         }
     }
 
-    /** Metrics and probes are not guarded like this: they hold only numbers, and are fetched under many names. */
+    /**
+     * Checks the Host header. Metrics and probes are not checked, because they contain only numbers and are fetched
+     * under many host names.
+     */
     private void sendToKnownHost(final HttpExchange exchange, final HttpHandler sender) throws IOException
     {
         if (access.allowsHost(exchange.getRequestHeaders().getFirst("Host")))

@@ -31,7 +31,7 @@ final class PageAccess
 
     private final Set<String> hosts;
 
-    /** Takes the host names that the operator has configured; {@code *} allows all. */
+    /** {@code hosts} are the host names that the operator has configured; {@code *} allows all. */
     PageAccess(final Collection<String> hosts)
     {
         this.hosts = hosts.stream().map(PageAccess::nameIn).collect(Collectors.toSet());

@@ -99,7 +99,7 @@ final class ApplierTask extends AgentTask
         return !isStopping() && super.work(nowNs) > 0;
     }
 
-    /** Hands the task back to the scheduler. That may have ended, so a task that must stop does so here. */
+    /** Returns the task to the scheduler. The scheduler may have ended, so a task that must stop is closed here. */
     void attach()
     {
         if (isStopping())

@@ -46,7 +46,7 @@ public final class ApplierThreads implements AutoCloseable
     private int looks;
     private volatile boolean isClosing;
 
-    /** {@code faults} takes errors that stop the node. */
+    /** {@code faults} receives errors that stop the node. */
     ApplierThreads(
         final Scheduler scheduler, final Sleeper sleeper, final String threadName, final Consumer<Throwable> faults)
     {

@@ -159,7 +159,7 @@ public final class LogDirectories
             .append("\noptions ").append(plan.options()).append('\n'));
     }
 
-    /** Deletes the directory of a closed log. It is renamed first, so that a crash cannot leave a part of a replica. */
+    /** Deletes the directory of a closed log. It is renamed first, so that a crash cannot leave a partial replica. */
     void delete(final int id) throws IOException
     {
         delete(of(id), id);
@@ -200,7 +200,7 @@ public final class LogDirectories
         }
     }
 
-    /** Replaces the directory of a closed log, and sets the old one aside. That stays in place until the build ends. */
+    /** Replaces the directory of a closed log, and sets the old one aside once the new one is complete. */
     void rebuild(final LogPlan plan, final Builder builder) throws IOException
     {
         final Path scratch = root.resolve(plan.id() + SCRATCH);

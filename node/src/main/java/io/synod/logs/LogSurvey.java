@@ -50,7 +50,7 @@ public final class LogSurvey implements Runnable
     /** The parts of a topic have a property that starts with this. */
     private static final String TOPIC_PROPERTY = "topic.";
 
-    /** A log of the catalog. {@code isMissing} says that this node should join the log, and has no replica of it. */
+    /** A log in the catalog. {@code isMissing} means that this node should join the log, but has no replica of it. */
     public record Listed(String name, boolean isSettled, boolean isMissing)
     {
     }
@@ -76,7 +76,7 @@ public final class LogSurvey implements Runnable
     private long surveyedNs = System.nanoTime() - INTERVAL_NS;
     private volatile String unreadiness = "the member's named logs are starting";
 
-    /** {@code catalog} takes the time, and {@code logger} writes a line to the member's log. */
+    /** {@code catalog} returns the view at a given time, and {@code logger} writes a line to the member's log. */
     public LogSurvey(
         final ReplicaManager manager, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
     {

@@ -218,7 +218,7 @@ public final class NamedReplica
         return executor;
     }
 
-    /** Says where the application's code has been stuck for some seconds; null if it has not. */
+    /** Describes where the application's code has been stuck for several seconds; null if it is not stuck. */
     String stall(final long nowNs)
     {
         final String inApplier = applier instanceof ApplierTask watched ? watched.stall() : null;
@@ -226,7 +226,7 @@ public final class NamedReplica
         return inSnapshot != null ? inSnapshot : executor.stall(nowNs);
     }
 
-    /** A disk that fails, or a JVM without memory, is not one log's problem. */
+    /** A failed disk, or a JVM without memory, stops the whole node, and not only this log. */
     private void onRunningFault(final Throwable thrown)
     {
         final Throwable error =

@@ -10,13 +10,13 @@ import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
 
 /**
- * What the named logs get from their node.
+ * The dependencies that the named logs get from their node.
  *
  * @param node        the configuration of log 0.
  * @param heap        the heap that the state machines of all logs share.
- * @param divergences makes the exception for members whose states differ.
- * @param reports     takes errors that do not stop the node.
- * @param nodeFaults  takes errors that stop the node.
+ * @param divergences creates the exception for members whose states differ.
+ * @param reports     receives errors that do not stop the node.
+ * @param nodeFaults  receives errors that stop the node.
  * @param isUpgraded  as in {@link io.synod.member.clients.MemberWiring}.
  */
 public record NodeContext(

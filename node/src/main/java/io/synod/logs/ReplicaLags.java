@@ -17,7 +17,7 @@ final class ReplicaLags
     private Map<Integer, Goal> goals = Map.of();
     private Map<Integer, Goal> unreached = new HashMap<>();
 
-    /** Takes the last decided slots of a replica and of its leader, once in each round. */
+    /** Compares the last decided slots of a replica and its leader. Call this once per round. */
     boolean isBehind(final int id, final long slot, final long leadersSlot, final long nowNs)
     {
         if (slot >= leadersSlot)

@@ -101,7 +101,7 @@ public final class ReplicaManager
 
     /**
      * Begins to open the logs that have a directory, and returns when {@link #logs} lists them. A log whose plan is
-     * damaged is reported and left out, until {@link #open} brings the plan.
+     * damaged is reported and skipped, until {@link #open} supplies the plan.
      *
      * @param newMachines creates the state machine of a replica, on a disk thread; returns null for a log without one.
      */
@@ -164,13 +164,19 @@ public final class ReplicaManager
         return (known == null ? host(plan, preparation) : known).opened().copy();
     }
 
-    /** Like {@link #open}, but first closes a replica that is hosted. It keeps its files, and takes the new plan. */
+    /**
+     * Like {@link #open}, but first closes a replica that is hosted. The replica keeps its files, and uses the new
+     * plan.
+     */
     public CompletableFuture<Void> reopen(final LogPlan plan)
     {
         return reopen(plan, () -> directories.write(plan));
     }
 
-    /** The preparation must leave a directory with the plan. Its exception is the fault of the new replica. */
+    /**
+     * {@code preparation} must leave a directory with the plan. If it throws, the new replica fails with that
+     * exception.
+     */
     synchronized CompletableFuture<Void> reopen(final LogPlan plan, final FileWork preparation)
     {
         final NamedReplica old = logs.get(plan.id());
@@ -291,7 +297,7 @@ public final class ReplicaManager
         return deletions.remove(id);
     }
 
-    /** Without the catalog, as in the status. */
+    /** Reports the number of replicas to the heap budget. As in the status, the catalog is not counted. */
     private void countReplicas()
     {
         context.heap().onReplicas(logs.size() - (logs.containsKey(LogPlan.CATALOG) ? 1 : 0));
@@ -326,7 +332,7 @@ public final class ReplicaManager
         return hasCaughtUp;
     }
 
-    /** The heap of the logs. It limits new replicas, but never those that have a directory. */
+    /** The heap budget of the logs. It limits new replicas, but never those that already have a directory. */
     public HeapBudget heap()
     {
         return context.heap();

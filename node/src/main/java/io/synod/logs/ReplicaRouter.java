@@ -56,7 +56,7 @@ public final class ReplicaRouter
         }
     }
 
-    /** Takes a frame of a peer. It is dropped if this node does not host the log. */
+    /** Handles a frame from a peer. The frame is dropped if this node does not host the log. */
     public void onPeerFrame(final int id, final DirectBuffer buffer, final int offset, final int length)
     {
         if (id == PulseChannel.GROUP_ID && PeerAdapter.templateId(buffer, offset, length) == PulseChannel.TEMPLATE_ID)
@@ -69,7 +69,7 @@ public final class ReplicaRouter
         }
     }
 
-    /** Takes a request, like {@link #onPeerFrame}. Returns false if the frame must be passed again later. */
+    /** Like {@link #onPeerFrame}, for a client's request. Returns false if the frame must be delivered again later. */
     public boolean onClientFrame(final int id, final DirectBuffer buffer, final int offset, final int length)
     {
         return !(replicas.task(id) instanceof ReplicaTask replica) || replica.onClientFrame(buffer, offset, length);
@@ -124,7 +124,7 @@ public final class ReplicaRouter
         return undecidedSlots;
     }
 
-    /** Call this when no step follows. */
+    /** Call this after the last step. */
     public void onClose()
     {
         replicas.scheduler.onThreadEnd();

@@ -115,7 +115,7 @@ final class Scheduler
     /** Schedules a visit at the first tick after a delay, replacing the task's previous alarm. */
     void setAlarm(final Task task, final long nowNs, final long delayNs)
     {
-        // The sweep comes sooner than a longer delay.
+        // A longer delay needs no alarm, because the sweep visits the task first.
         task.hasAlarm = delayNs < sweepNs;
         task.alarmNs = nowNs + Math.min(delayNs, sweepNs);
         if (task.hasAlarm && !task.isInAlarms)

@@ -20,7 +20,9 @@ public final class SleepingReplicas
 {
     private static final int TICKS_PER_HEARTBEAT = 6;
 
-    /** Few enough that a step sends no more frames than the media driver and the peers take in one of theirs. */
+    /**
+     * Low enough that a step sends no more frames than the media driver and the peers process in one of their steps.
+     */
     private static final int VISITS = 64;
 
     /** After a peer's change, this many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
@@ -40,7 +42,7 @@ public final class SleepingReplicas
      *
      * @param seed         must differ from one start of the node to the next.
      * @param maxCampaigns how many logs may replace a lost leader at one time.
-     * @param peers        takes the frames for other nodes.
+     * @param peers        receives the frames for other nodes.
      */
     public record Node(long clusterId, int memberId, Timing timing, long seed, int maxCampaigns, FrameSink peers)
     {
@@ -58,7 +60,7 @@ public final class SleepingReplicas
             node.clusterId(), node.memberId(), node.peers(), (pulse, from) -> pulses.onPulse(from, pulse));
     }
 
-    /** Takes a frame with the template id of a pulse. */
+    /** Handles a frame whose template id is that of a pulse. */
     public void onPulseFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         channel.onFrame(buffer, offset, length);

@@ -14,7 +14,7 @@ final class StartQueue
 {
     static final int MAX_STARTING = 32;
 
-    /** A replica that has not settled by then no longer holds up the others. */
+    /** A replica that has not settled within this time no longer blocks the others. */
     static final long PATIENCE_NS = 10_000_000_000L;
 
     interface Entry

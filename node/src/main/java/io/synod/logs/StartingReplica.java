@@ -20,10 +20,10 @@ import io.synod.transport.aeron.Sleeper;
  */
 final class StartingReplica
 {
-    /** Further frames are lost, as on a network. */
+    /** Frames beyond this limit are dropped, as on a network. */
     private static final int MAX_FRAMES = 32;
 
-    /** The interval of the steps that no frame causes. */
+    /** The interval between steps when no frame arrives. */
     private static final long PACE_NS = 25_000_000L;
 
     private record Outgoing(int to, DirectBuffer frame)

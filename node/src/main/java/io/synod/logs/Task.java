@@ -13,7 +13,7 @@ public abstract class Task extends Sleeper
     /** The task that was woken before this one. Published by the scheduler's atomic list. */
     Task nextWoken;
 
-    // These belong to the scheduler's thread.
+    // Only the scheduler's thread uses these fields.
     boolean isAdded;
     boolean isReady;
     boolean isTicking;

@@ -3,8 +3,7 @@
  * Hosts the replicas of named logs in a node, on threads that they share.
  *
  * <pre>
- *   ReplicaManager ---&gt; NamedReplica ---&gt; ReplicaTask     a Member's duty; on the replica thread once it
- * participates
+ *   ReplicaManager ---&gt; NamedReplica ---&gt; ReplicaTask     a Member's duty, on the replica thread
  *      |                    ---&gt; AgentTask       its syncer, feeder and applier
  *      +-------&gt; LogThreads ---&gt; Scheduler      for each thread: visits the tasks that have work
  *      |                     ---&gt; ApplierThreads  runs each ApplierTask, and replaces a thread that is stuck

@@ -15,7 +15,7 @@ public final class DigestHistory
 
     private final int capacity;
 
-    /** Shorter than the capacity only until the sequences reach its length. */
+    /** The ring grows with the sequences until it reaches the capacity. */
     private long[] digests;
     private long lastSequence;
     private long restoredThrough;
@@ -78,7 +78,9 @@ public final class DigestHistory
         return lastSequence;
     }
 
-    /** Whether the digest after a command is known: not if it is unapplied, too old, or covered by a snapshot. */
+    /**
+     * Whether the digest after a command is known. It is not if the command is unapplied, too old, or in a snapshot.
+     */
     public boolean has(final long sequence)
     {
         return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - capacity;

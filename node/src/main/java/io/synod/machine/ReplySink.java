@@ -3,10 +3,10 @@ package io.synod.machine;
 
 import org.agrona.DirectBuffer;
 
-/** Takes the replies of a state machine. */
+/** Receives the replies of a state machine. */
 public interface ReplySink
 {
-    /** Instead of a sequence: the replies up to this request are no longer retained. */
+    /** A pseudo sequence, which means that the replies up to this request are no longer retained. */
     long LOST = 0;
 
     /**
@@ -16,7 +16,8 @@ public interface ReplySink
     boolean makeRoom();
 
     /**
-     * Takes a reply, which may be empty, and copies it before returning. Called only after {@link #makeRoom} succeeded.
+     * Receives a reply, which may be empty, and copies it before returning. Called only after {@link #makeRoom}
+     * succeeded.
      */
     void onResult(long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 

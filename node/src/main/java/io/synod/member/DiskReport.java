@@ -46,7 +46,7 @@ final class DiskReport
     /** An empty file whose modification time records the last backup. */
     private static final String BACKUP = "backup";
 
-    /** More are missed only if writing snapshots fails or cannot keep up. */
+    /** More snapshots are missed only if writing them fails or cannot keep up. */
     private static final int MISSED_SNAPSHOTS_ALLOWED = 1;
 
     private final MemberConfig config;

@@ -362,7 +362,7 @@ public final class Member implements AutoCloseable
         return wiring.isUpgraded();
     }
 
-    /** Number of times that the journal was opened, this time included: at least 1. */
+    /** The number of times that the journal has been opened, including this time. */
     public int life()
     {
         return life;

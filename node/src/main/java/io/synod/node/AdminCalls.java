@@ -196,7 +196,7 @@ final class AdminCalls implements AutoCloseable
             status -> status.role() == MemberStatus.Role.LEADER, timeoutNs);
     }
 
-    /** Waits until a member leads, which members announce unasked. Returns false on timeout. */
+    /** Waits until a member leads. Members announce a new leader without being asked. Returns false on timeout. */
     boolean awaitLeader(final int memberId, final long timeoutNs) throws InterruptedException
     {
         final AtomicBoolean leads = new AtomicBoolean();

@@ -76,7 +76,7 @@ final class PendingChange
         return result.isFinal() && confirmRefusal();
     }
 
-    /** Members announce a new leader unasked. */
+    /** Needs no polling, because members announce a new leader without being asked. */
     private boolean awaitTransfer(final Changed reply) throws InterruptedException
     {
         return calls.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);

@@ -16,7 +16,6 @@ import io.synod.protocol.ConfigException;
 /** Values of options. An option that is not set has its default. Immutable. */
 public final class OptionValues
 {
-    /** No option is set. */
     public static final OptionValues DEFAULTS = new OptionValues(Map.of());
 
     /** The label is the name under which the user set the value: the option's name, or a command-line flag. */

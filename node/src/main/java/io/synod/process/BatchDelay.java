@@ -18,8 +18,8 @@ final class BatchDelay
     static final int BUSY = 2;
 
     /**
-     * The wait grows by {@link #GATHER_NS} for so many entries in flight, which only a long round trip or a slow disk
-     * causes. Otherwise entries of one command each would fill the window of slots and limit the throughput.
+     * The wait grows by {@link #GATHER_NS} for every this many entries in flight, which only a long round trip or a
+     * slow disk causes. Otherwise entries of one command each would fill the window of slots and limit the throughput.
      */
     static final int SLOTS_PER_GATHER = 64;
     private static final int MAX_GATHERS = 16;

@@ -29,13 +29,12 @@ final class CallQueue
         executor.allowCoreThreadTimeOut(true);
     }
 
-    /** Adds a call, and returns at once. */
     void add(final Runnable call)
     {
         executor.execute(() -> run(call));
     }
 
-    /** Takes no further calls, and waits at most a second for those that are left. */
+    /** Rejects further calls, and waits at most a second for the queued ones. */
     void close()
     {
         executor.shutdown();

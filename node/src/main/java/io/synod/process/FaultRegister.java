@@ -56,7 +56,7 @@ final class FaultRegister implements AutoCloseable
         thread.start();
     }
 
-    /** Takes an error that has stopped any of the threads. Never throws. */
+    /** Handles an error that has stopped any of the threads. Never throws. */
     void onError(final Throwable error)
     {
         final Throwable fault = error instanceof OutOfMemoryError ? heapFault :
@@ -152,7 +152,7 @@ final class FaultRegister implements AutoCloseable
         action.run();
     }
 
-    /** No action runs for later faults. */
+    /** After this call, no action runs for a fault. */
     @Override
     public void close()
     {

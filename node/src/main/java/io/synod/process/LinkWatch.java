@@ -39,7 +39,10 @@ final class LinkWatch
     private final UnknownSecrets unknownSecrets;
     private final CallQueue calls;
     private long lookedNs;
-    /** The previous attempt's result, which must repeat, because a member that has just started replies late. */
+    /**
+     * The previous attempt's result. A result is reported only if it repeats, because a member that has just started
+     * replies late.
+     */
     private String lostBefore = "";
 
     LinkWatch(

@@ -46,7 +46,7 @@ public final class MetricsFile implements AutoCloseable
 
     /** Never freed explicitly, because a tool or a callback may read counters after the node has stopped. */
     private final UnsafeBuffer buffer;
-    /** Null if this is another process that only reads. */
+    /** Null if the file was opened read-only by another process. */
     private final MetricsWriter writer;
 
     private MetricsFile(final UnsafeBuffer buffer, final MetricsWriter writer)

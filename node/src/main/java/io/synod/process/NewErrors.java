@@ -6,7 +6,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.errors.DistinctErrorLog;
 
-/** Reads each new error of a {@link DistinctErrorLog} once. One thread. */
+/** Reads each new error of a {@link DistinctErrorLog} once. Not thread-safe. */
 final class NewErrors
 {
     /** Errors that stop a thread of the node are left out: {@link NodeLog#onEnd} logs them. */

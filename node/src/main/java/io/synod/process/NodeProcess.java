@@ -377,7 +377,7 @@ public final class NodeProcess implements AutoCloseable
         observer.onLeaderChange(listener);
     }
 
-    /** Starts to summarize the named logs. The function takes the time, and runs on the observer thread. */
+    /** Starts to summarize the named logs. {@code catalog} returns the view at a given time, on the observer thread. */
     public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
     {
         survey = new LogSurvey(host, catalog, log::write);

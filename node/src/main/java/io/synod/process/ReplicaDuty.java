@@ -66,7 +66,7 @@ final class ReplicaDuty
         return named == null ? workCount : workCount + named.doWork(nowNs, timeNs);
     }
 
-    /** The part of the last step's work count that only received frames of peers, and so left nothing to send. */
+    /** The part of the last step's work count that comes from receiving peers' frames, which leaves nothing to send. */
     int peerFragments()
     {
         return peerFragments;
@@ -136,7 +136,7 @@ final class ReplicaDuty
         return main.force(isIdle);
     }
 
-    /** Call this when no step follows. */
+    /** Call this after the last step. */
     void onClose()
     {
         main.onClose();

@@ -24,7 +24,7 @@ final class Cleaner extends RetentionPart
     private final Expiry expiry;
     private long ageNs = RetentionConfig.ALL;
 
-    /** New options have yet to be applied to the slots up to this one. */
+    /** The slot up to which new options still have to be applied. */
     private long reviewSlot = Slot.NONE;
 
     /** The slot that a snapshot must cover before the next deletion. */
@@ -162,7 +162,7 @@ final class Cleaner extends RetentionPart
         {
             log.truncate(truncation.unneededThrough(Math.min(covered, expiry.emptyThrough())), Long.MAX_VALUE);
         }
-        // More may be possible now.
+        // More deletions may be possible now.
         lookedState = -1;
         return true;
     }
@@ -209,7 +209,7 @@ final class Cleaner extends RetentionPart
         return Math.max(LOOK_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
     }
 
-    /** Expired commands that are still held need no deadline, because their release wakes the replica. */
+    /** Expired commands that are still being retained need no deadline, because their release wakes the replica. */
     private long restUntilExpiryNs()
     {
         final long untilNs = untilExpiryNs();

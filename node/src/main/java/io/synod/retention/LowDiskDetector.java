@@ -29,7 +29,7 @@ public final class LowDiskDetector
     }
 
     /**
-     * Takes a measurement, and returns whether the disk is nearly full. {@code logLength} is the log's current size,
+     * Records a measurement, and returns whether the disk is nearly full. {@code logLength} is the log's current size,
      * and {@code mostLogLength} the size that it reaches before it is truncated, or 0 if it never is.
      */
     public boolean measure(

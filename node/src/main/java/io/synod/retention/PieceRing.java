@@ -79,7 +79,7 @@ final class PieceRing
         return ring == null || ring.size() == 0;
     }
 
-    /** Returns the number of pieces that were taken. */
+    /** Returns the number of pieces that the handler accepted. */
     int read(final Handler handler)
     {
         return ring == null ? 0 : ring.controlledRead((type, buffer, index, length) ->

@@ -78,7 +78,7 @@ final class ReleasedCommands
         releasedByAll = least;
     }
 
-    /** The last sequence that all have released; 0 if one of them has released nothing. */
+    /** The last sequence that all members have released; 0 if any member has released nothing. */
     long throughSequence()
     {
         if (group.epoch() != epoch)
@@ -103,7 +103,7 @@ final class ReleasedCommands
         countAll();
     }
 
-    /** The last slot with nothing but released commands, at most the given one. */
+    /** The last slot, at most the given one, up to which all commands are released. */
     long throughSlot(final long slot)
     {
         return search.last(log.firstSlotKept(), slot);

@@ -19,7 +19,10 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
 
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 256L << 20;
 
-    /** The interval is at most the disk size divided by this: the log spans three, and snapshots need space too. */
+    /**
+     * The interval is at most the disk size divided by this, because the log spans three intervals and snapshots need
+     * space too.
+     */
     private static final int DISK_PART = 8;
 
     /** The interval is at least the segment length divided by this. */

@@ -42,7 +42,7 @@ public final class RetentionManager extends RetentionPart
     private long lookedPosition;
     private List<SnapshotInfo> lookedSnapshots = List.of();
 
-    /** A keeper's dependencies. The machine is null if the member hosts none. */
+    /** The dependencies of a manager. {@code machine} is null if the member hosts no state machine. */
     public record Parts(
         Replica replica,
         TruncatableLog log,
@@ -73,7 +73,7 @@ public final class RetentionManager extends RetentionPart
         cleaner.retain(config.ageNs(), false);
     }
 
-    /** Takes turns with the other logs of a node for the snapshots that only serve to delete records. */
+    /** Shares a throttle with the node's other logs, for the snapshots that are taken only to delete records. */
     public void share(final SnapshotThrottle turns)
     {
         cover.share(turns);

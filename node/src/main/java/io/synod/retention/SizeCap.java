@@ -8,10 +8,10 @@ import io.synod.protocol.ConfigException;
 @Internal
 public final class SizeCap
 {
-    /** One file is written while the one before it waits for a snapshot. */
+    /** The cap must allow two files: one is written while the previous one waits for a snapshot. */
     private static final int LEAST_FILES = 2;
 
-    /** The log reaches back to the older of two snapshots, which must be well within the cap. */
+    /** The cap spans this many snapshot intervals, because the log is kept from the older of two snapshots. */
     private static final int INTERVALS = 4;
 
     private SizeCap()

@@ -41,7 +41,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private long seenOffset;
     private long movedNs;
 
-    // The last request.
+    // These fields describe the last request.
     private int peer = MemberSet.NOBODY;
     private long askedNs;
     private long askedDigest;
@@ -55,7 +55,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private long copyFrom = Slot.NONE;
     private boolean isCopyDue;
     private boolean isLogReplaceable;
-    /** Complete, but not installed yet; null if there is none. */
+    /** A snapshot that is completely received, but not installed yet; null if there is none. */
     private LogState received;
 
     SnapshotFetch(
@@ -119,7 +119,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return wire.sendSnapshotPiece(to, part, buffer, index, length);
     }
 
-    /** A member that campaigns, or whose journal is full, tries again later. */
+    /** Installs the received snapshot. A member that is campaigning, or whose journal is full, tries again later. */
     private int install()
     {
         if (replica.decidedThrough() < received.slot() && !replica.snapshots().install(received))
@@ -186,14 +186,19 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return 1;
     }
 
-    /** More than one only while the peer sends the snapshot that was asked for, and all of them fit in the mailbox. */
+    /**
+     * More than one window is used only while the peer sends the requested snapshot, and all windows fit in the
+     * mailbox.
+     */
     private int windowsInFlight(final SnapshotMailbox.Progress progress)
     {
         return isFlowing && progress.digest() == askedDigest ?
             Math.min(windowsFor(peer), mailbox.received.capacity() / WINDOW_LENGTH - 1) : 1;
     }
 
-    /** Enough to fill the round trip. An older release has no measured round trip, and supports only one window. */
+    /**
+     * Enough windows to fill the round trip. An older release has no measured round trip, and supports only one window.
+     */
     private int windowsFor(final int sender)
     {
         return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);

@@ -35,7 +35,7 @@ final class SnapshotJob implements SnapshotWork
      * @param neededFrom the slot that older snapshots must reach up to, or else they are deleted.
      * @param log        the log's state at a slot.
      * @param machine    the state machine's state at the same slot; null without one. This job closes it.
-     * @param reports    takes errors that do not stop the member.
+     * @param reports    receives errors that do not stop the member.
      * @param onWritten  called at the end, on success or failure.
      */
     SnapshotJob(
@@ -73,7 +73,7 @@ final class SnapshotJob implements SnapshotWork
         }
         catch (final IOException failed)
         {
-            // The log is kept until a later one succeeds.
+            // The log is retained until a later snapshot succeeds.
             result = failed instanceof SnapshotDiskFull ? SnapshotOutcome.DISK_FULL : SnapshotOutcome.FAILED;
             reports.accept(failed);
         }

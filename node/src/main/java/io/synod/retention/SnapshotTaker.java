@@ -20,7 +20,7 @@ import io.synod.transport.client.SnapshotOutcome;
  */
 final class SnapshotTaker extends RetentionPart
 {
-    /** One may be damaged, so the log is retained from the older one. */
+    /** Two are kept because one may be damaged, so the log is retained from the older one. */
     static final int SNAPSHOTS_KEPT = 2;
 
     private final SnapshotFetch fetch;

@@ -28,7 +28,7 @@ public final class SnapshotTransfer implements AutoCloseable
 {
     private static final int PIECE_LENGTH = 16 << 10;
 
-    /** A peer that has not asked for this long has what it needs, or is gone. */
+    /** A peer that has sent no request for this long has finished, or is gone. */
     private static final long SENDING_TIMEOUT_NS = 60_000_000_000L;
 
     private static final class Sending
@@ -57,7 +57,7 @@ public final class SnapshotTransfer implements AutoCloseable
 
     /**
      * The mailbox is shared with the replica thread. {@code isMachineWanted} rejects snapshots without a state
-     * machine's state. {@code reports} takes errors that do not stop the member.
+     * machine's state. {@code reports} receives errors that do not stop the member.
      */
     public SnapshotTransfer(
         final SnapshotStore store,
@@ -88,7 +88,7 @@ public final class SnapshotTransfer implements AutoCloseable
         return workCount;
     }
 
-    // Sending to peers.
+    // The following methods send snapshots to peers.
 
     private void onRequest(final SnapshotMailbox.Request asked)
     {
@@ -189,7 +189,7 @@ public final class SnapshotTransfer implements AutoCloseable
             info.length(), info.writtenMs(), info.digest(), sending.offset);
     }
 
-    // Receiving from peers.
+    // The following methods receive snapshots from peers.
 
     private boolean onPiece(
         final int peer, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)

@@ -232,7 +232,7 @@ public final class Survivor implements AutoCloseable
     }
 
     /**
-     * Passes the log to a new state machine, beginning with the snapshot that {@link #copy} takes.
+     * Replays the log into a new state machine, beginning with the snapshot that {@link #copy} uses.
      *
      * @throws IOException if the snapshot or an entry cannot be read.
      */
@@ -276,7 +276,7 @@ public final class Survivor implements AutoCloseable
             final int offset,
             final int length)
         {
-            // No client waits for them.
+            // No client waits for the replies.
         }
     }
 
@@ -337,7 +337,7 @@ public final class Survivor implements AutoCloseable
         }
     }
 
-    /** Returns null if there is none, and none is needed. */
+    /** Returns null if there is no snapshot, and none is needed. */
     private SnapshotReader openSnapshot() throws IOException
     {
         final SnapshotReader snapshot =

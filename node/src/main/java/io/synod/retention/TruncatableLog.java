@@ -25,7 +25,7 @@ public interface TruncatableLog
     /** Grows like {@link #tailPosition}, except when a file is closed early. */
     long appendedBytes();
 
-    /** The position after which the records take this many bytes; negative if all of them take fewer. */
+    /** The position after which the records occupy this many bytes; negative if all records occupy fewer. */
     long positionKeeping(long bytes);
 
     /** The position of a slot's record; 0 if there is none. */
@@ -73,7 +73,7 @@ public interface TruncatableLog
         return false;
     }
 
-    /** Leaves this many bytes free on the disk when new files are made. */
+    /** Leaves this many bytes free on the disk when new files are created. */
     default void leave(final long bytes)
     {
         // By default the log does not compete for disk space.

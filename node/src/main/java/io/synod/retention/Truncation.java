@@ -43,7 +43,7 @@ final class Truncation extends RetentionPart
         return maxBytes != RetentionConfig.ALL;
     }
 
-    /** Whether the files with records take more than the cap. */
+    /** Whether the files with records exceed the size cap. */
     boolean isOverCap()
     {
         return isCapped() && log.firstPosition() < log.tailPosition() - maxBytes;

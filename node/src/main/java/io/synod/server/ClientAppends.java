@@ -13,7 +13,7 @@ import io.synod.replica.Replica;
 
 /**
  * Offers clients' commands to the replica, subject to the limits on rate, requests in flight and state size. If the
- * replica does not take a command, this class records which response the client is due.
+ * replica does not accept a command, this class records which response is due to the client.
  */
 final class ClientAppends
 {
@@ -51,7 +51,7 @@ final class ClientAppends
             Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
     }
 
-    /** The number of commands that the replica has taken. */
+    /** The number of commands that the replica has accepted. */
     long commands()
     {
         return commands;

@@ -15,14 +15,12 @@ public record ClientLimits(Map<String, Long> commands, Map<String, Long> bytes)
     public static final String OTHERS = "*";
     public static final ClientLimits NONE = new ClientLimits(Map.of(), Map.of());
 
-    /** Copies the maps. */
     public ClientLimits
     {
         commands = Map.copyOf(commands);
         bytes = Map.copyOf(bytes);
     }
 
-    /** Whether there are no limits. */
     public boolean isEmpty()
     {
         return commands.isEmpty() && bytes.isEmpty();

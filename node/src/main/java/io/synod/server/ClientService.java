@@ -144,7 +144,7 @@ public final class ClientService implements RequestInbox
     }
 
     /**
-     * Whether a client is still there.
+     * Whether a client is still connected.
      *
      * @return false if it has disconnected, or was silent for too long.
      */

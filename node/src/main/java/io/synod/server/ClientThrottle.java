@@ -54,7 +54,6 @@ final class ClientThrottle
         byName.clear();
     }
 
-    /** Whether there are no limits at all. */
     boolean isOff()
     {
         return limits.isEmpty();

@@ -9,17 +9,17 @@ final class DroppedCommands
 {
     private static final long FIRST_DELAY_NS = 1_000_000L;
     private static final long MAX_DELAY_NS = 256_000_000L;
-    /** A timeout, because a client that got an earlier leader's acknowledgement never resends the first one. */
+    /** Needed because a client that has an earlier leader's acknowledgement never resends the first dropped command. */
     private static final long PATIENCE_NS = 500_000_000L;
 
-    /** The id of the first one; 0 if there are none. */
+    /** The request id of the first dropped command; 0 if there is none. */
     private long first;
     private boolean wasAskedFor;
     private long decidedThrough;
     private long sinceNs;
     private long delayNs;
 
-    /** A command was dropped. Those after it are dropped too, because a session has no gaps. */
+    /** Records a dropped command. Later commands are dropped too, because a session has no gaps. */
     void begin(final long requestId, final long presentDecidedThrough, final long nowNs)
     {
         first = requestId;
@@ -50,13 +50,15 @@ final class DroppedCommands
         delayNs = 0;
     }
 
-    /** Whether the client has yet to be asked for them. */
+    /** Whether the client has yet to be asked to resend the dropped commands. */
     boolean isPending()
     {
         return first != 0 && !wasAskedFor;
     }
 
-    /** Asks for them once a decision has freed some of the window, or after a delay for any other obstacle. */
+    /**
+     * Asks the client to resend once a decision has freed some of the window, or after a delay for any other obstacle.
+     */
     int askIfDue(final Connection connection, final long presentDecidedThrough, final long nowNs)
     {
         final boolean isDue = presentDecidedThrough != decidedThrough || nowNs - sinceNs >= delayNs;

@@ -3,7 +3,7 @@ package io.synod.server;
 
 import io.synod.feed.TimeSearch;
 
-/** Takes the requests of clients for subscriptions and backups, which another thread serves. */
+/** Receives clients' requests for subscriptions and backups, which another thread serves. */
 public interface Feeds
 {
     /**

@@ -61,13 +61,13 @@ public interface MemberServices
         return true;
     }
 
-    /** Takes a line for the audit log about a request that was rejected. */
+    /** Receives a line for the audit log about a request that was rejected. */
     default void onRefused(final String line)
     {
         // There is no audit log.
     }
 
-    /** Takes a log line about a client that is throttled for exceeding its {@link ClientLimits}. */
+    /** Receives a log line about a client that is throttled for exceeding its {@link ClientLimits}. */
     default void onThrottled(final String line)
     {
         // Not logged by default.
@@ -111,7 +111,7 @@ public interface MemberServices
      */
     default void onRepliesTaken(final long sessionId, final long throughRequest)
     {
-        // Without a state machine none are kept.
+        // Without a state machine, no answers are retained.
     }
 
     /**

@@ -21,7 +21,7 @@ final class PendingProposal
         SESSION, POSITION, MEMBERS
     }
 
-    /** Neither slot nor code. */
+    /** Stands for "no result yet": neither a slot nor a code. */
     private static final long NONE = 0;
 
     final Kind kind;

@@ -27,7 +27,7 @@ final class ProducerOpening
     /** A code of {@link Proposal}; 0 if the last proposed entry opens the session. */
     private long rejection;
 
-    /** Call this while the request is being read, because it takes the sender's credentials. */
+    /** Call this while the request is being read, because it captures the sender's credentials. */
     ProducerOpening(final Replica replica, final MemberServices services, final ProducerClaim claim, final long nowNs)
     {
         this.replica = replica;

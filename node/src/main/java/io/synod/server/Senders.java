@@ -8,7 +8,10 @@ import io.synod.transport.keys.Party;
 /** Caches the {@link Sender} of each client, so that checking a command neither hashes nor allocates. */
 public final class Senders
 {
-    /** Each handshake makes a new {@link Party}, and nothing reports when one is no longer in use. */
+    /**
+     * Bounds the cache, because each handshake creates a new {@link Party}, and nothing reports when one is no longer
+     * in use.
+     */
     private static final int MAX_CACHED = 1 << 14;
 
     private final IdentityHashMap<Party, Sender> cached = new IdentityHashMap<>();

@@ -41,14 +41,16 @@ public final class ClientConnection implements AutoCloseable
     /** Frames beyond this stay in their stream, which applies back pressure to the member. */
     private static final int MAX_COMMANDS_LENGTH = 256 << 10;
 
-    /** Credit keeps an inbox far below this. What exceeds it is lost, and the subscription asks again. */
+    /**
+     * Flow control keeps an inbox far below this size. Frames beyond it are dropped, and the subscription asks again.
+     */
     private static final int MAX_SHARED_COMMANDS_LENGTH = 4 * SharedCommands.MAX_WINDOW;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
     private final SharedChannels shared;
     private final ClientIdentity identity;
-    /** Null for log 0, as is the place. */
+    /** The route and the place are null for log 0. */
     private final LogRoute route;
     private LogRoute.Place place;
     private final AeronMemberLinks links;
@@ -94,8 +96,8 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Opens a connection with dedicated channels, which keeps to these members even if the membership changes. Its
-     * first polls connect it.
+     * Opens a connection with dedicated channels, which stays with these members even if the membership changes. It
+     * connects during its first polls.
      */
     public static ClientConnection open(
         final TransportConfig config,
@@ -112,7 +114,7 @@ public final class ClientConnection implements AutoCloseable
     /**
      * Sets the inboxes for messages of members.
      *
-     * @param newCommandsInbox takes commands; null without subscriptions.
+     * @param newCommandsInbox receives commands; null without subscriptions.
      */
     public void receiveWith(final ReplyInbox newRepliesInbox, final CommandsInbox newCommandsInbox)
     {
@@ -186,7 +188,7 @@ public final class ClientConnection implements AutoCloseable
         links.goTo(route == null ? nodes : nodes & place.replicas());
     }
 
-    @SuppressWarnings("ReferenceEquality") // Each change makes a new instance.
+    @SuppressWarnings("ReferenceEquality") // Each change creates a new instance.
     private void followRoute()
     {
         route.checkCluster(shared.directory().replacedBy());
@@ -310,7 +312,7 @@ public final class ClientConnection implements AutoCloseable
         return commands.poll(commandsTaker);
     }
 
-    /** Whether a frame of commands waits because the inbox did not take it. */
+    /** Whether a frame of commands is waiting because the inbox declined it. */
     boolean hasBlockedCommands()
     {
         return commands.isBlocked();
@@ -351,7 +353,7 @@ public final class ClientConnection implements AutoCloseable
         return sleeper;
     }
 
-    /** The thread returns to the application, so another one must watch the sockets. */
+    /** Ends the wait. This thread returns to the application, so another thread must watch the sockets. */
     void endWait()
     {
         sleeper.rise();
@@ -420,7 +422,7 @@ public final class ClientConnection implements AutoCloseable
         answers.add(buffer, offset, length);
     }
 
-    /** Takes a frame of the shared stream of commands. */
+    /** Handles a frame from the shared command stream. */
     void onSharedCommands(final DirectBuffer buffer, final int offset, final int length)
     {
         if (sharesCommands && commands != null && commands.add(buffer, offset, length))

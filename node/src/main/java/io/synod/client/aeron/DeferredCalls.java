@@ -33,7 +33,7 @@ final class DeferredCalls
     private int answerCount;
     private long bytes;
 
-    /** Makes the deferred calls, and returns their number. A call that throws is not repeated. */
+    /** Runs the deferred calls, and returns their number. A call that throws is not repeated. */
     int replay(final AckHandler ackHandler, final AnswerHandler answerHandler)
     {
         int count = 0;

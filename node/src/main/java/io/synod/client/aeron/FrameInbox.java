@@ -96,7 +96,9 @@ final class FrameInbox
         return frames;
     }
 
-    /** Whether the last {@link #poll} stopped at a frame that was not taken. For the thread that handles frames. */
+    /**
+     * Whether the last {@link #poll} stopped at a frame that the handler declined. For the thread that handles frames.
+     */
     boolean isBlocked()
     {
         return offset < limit;

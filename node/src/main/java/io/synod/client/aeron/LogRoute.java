@@ -110,7 +110,7 @@ public final class LogRoute
         }
     }
 
-    /** Keeps this route in use when another cluster takes over the addresses, because the id means the same there. */
+    /** Keeps this route in use when another cluster takes over the addresses, because the log has the same id there. */
     public void outliveCluster()
     {
         outlivesCluster = true;

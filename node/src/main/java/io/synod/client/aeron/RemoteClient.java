@@ -235,7 +235,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         if (use.isMine())
         {
-            // Called by the handler.
+            // Called from within a handler.
             return use.isClosing() ? CLOSED : request.add(core, leastSequence, buffer, offset, length);
         }
         if (!use.tryUse())

@@ -45,7 +45,7 @@ final class SharedCommands
         window = Math.max(SubscriptionCredit.INITIAL, Math.min(MAX_WINDOW, ALL_WINDOWS / Math.max(1, subscriptions)));
     }
 
-    /** The credit that each subscription gives its member. Any thread may call this. */
+    /** The credit that each subscription grants its member. Any thread may call this. */
     int window()
     {
         return window;

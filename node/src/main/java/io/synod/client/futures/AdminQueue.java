@@ -43,7 +43,7 @@ final class AdminQueue
         return pending.over;
     }
 
-    /** Fails all calls, also later ones. The reason is null if the log is closed without a fault. */
+    /** Fails all current and future calls. {@code reason} is null if the log is closed without a fault. */
     void close(final Throwable reason)
     {
         if (fault == null)

@@ -22,7 +22,7 @@ interface Callbacks
      */
     default void makeRoom(final BooleanSupplier hasRoom)
     {
-        // Other threads do it.
+        // By default, other threads poll and run the callbacks.
     }
 
     /** Waits until all callbacks have returned. */

@@ -145,7 +145,7 @@ final class ChildClients
     {
         private final FutureClient client;
         private final long lingerNs;
-        /** Whether it is in {@link #listed}; stays true when it has ended. */
+        /** Whether the child is in {@link #listed}; stays true after the child has ended. */
         private final AtomicBoolean isListed = new AtomicBoolean();
         /** Whether a request was added since it was last polled. */
         private volatile boolean isDue;

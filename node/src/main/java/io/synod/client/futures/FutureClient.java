@@ -132,7 +132,7 @@ final class FutureClient implements Agent, AutoCloseable
         return workCount;
     }
 
-    /** Whether a request is unsent or in flight. This and the next four methods are for the polling thread. */
+    /** Whether a request is unsent or in flight. Only the polling thread may call this and the next four methods. */
     boolean hasRequests()
     {
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());

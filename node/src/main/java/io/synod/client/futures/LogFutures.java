@@ -24,7 +24,7 @@ import io.synod.client.aeron.RemoteClient;
  */
 public final class LogFutures implements AutoCloseable
 {
-    /** Instead of a producer's number. */
+    /** The number of a command that has no producer. */
     public static final long NO_NUMBER = Commands.NO_NUMBER;
 
     /** Longest wait for running callbacks when the log is closed. */

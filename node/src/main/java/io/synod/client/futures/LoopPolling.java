@@ -143,7 +143,7 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         }
     }
 
-    /** Keeps polling here, so the loop accepts no new requests from its own clients meanwhile. */
+    /** Polls in place, so that the loop accepts no new requests from its own clients meanwhile. */
     @Override
     public void makeRoom(final BooleanSupplier hasRoom)
     {

@@ -75,7 +75,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private final Long2ObjectHashMap<Request<?>> sent = new Long2ObjectHashMap<>();
     private RemoteClient client;
     private boolean hasSettled;
-    /** Taken from the queue, but not sent yet. */
+    /** The request that was removed from the queue, but not sent yet. */
     private Request<?> next;
 
     /**
@@ -166,7 +166,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             return;
         }
         callbacks.makeRoom(() -> isClosed || room.availablePermits() > 0);
-        // Neither a callback nor the polling thread may block for a permit: they are what frees permits.
+        // Neither a callback nor the polling thread may block for a permit, because only they release permits.
         room.overdraw();
     }
 

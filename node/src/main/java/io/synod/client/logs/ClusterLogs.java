@@ -248,7 +248,9 @@ public final class ClusterLogs implements NamedLogs
             log = open(route, entry.options());
         }
 
-        /** The route of a dropped log fails too, but it does not stay in the map. */
+        /**
+         * Whether the log belongs to a replaced cluster. A dropped log's route fails too, but is removed from the map.
+         */
         boolean isOfEarlierCluster()
         {
             return route.hasFailed();

@@ -8,8 +8,8 @@ import io.synod.CommandHandler;
 import io.synod.Subscription;
 
 /**
- * A subscription that drops the commands before a time. The lookup of a time normally leaves none to drop. It does if
- * the time is in the future, or the members that answered were lagging.
+ * A subscription that drops the commands before a time. Normally the lookup of the time leaves none to drop, unless the
+ * time is in the future or the members that answered were lagging.
  */
 final class FromTime implements Subscription
 {

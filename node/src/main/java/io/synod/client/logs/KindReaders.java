@@ -27,7 +27,10 @@ final class KindReaders
     {
     }
 
-    /** The kind is null for a log without a state machine. A kind that is not on the class path changes nothing. */
+    /**
+     * {@code kind} is null for a log without a state machine. If the kind is not on the class path, the handler is
+     * returned unchanged.
+     */
     static CommandHandler of(final String kind, final OrderedLog log, final CommandHandler handler)
     {
         Objects.requireNonNull(handler, "handler must not be null");

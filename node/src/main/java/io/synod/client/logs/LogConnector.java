@@ -29,7 +29,7 @@ import io.synod.transport.keys.Party;
 /** The channels, threads and open handles of one client or node, which all of its logs share. Thread-safe. */
 public final class LogConnector
 {
-    /** A session costs two entries, so it outlasts short pauses. */
+    /** Opening and closing a session costs two log entries, so a connection is kept across short pauses. */
     static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
 

@@ -17,7 +17,10 @@ import io.synod.handle.OpenHandles;
 /** The appenders, queriers and subscriptions that were opened on a log, and are closed with it. */
 public final class LogHandles
 {
-    /** Less than {@code AtExit} allows. A handler may be waiting for a request that only the close itself ends. */
+    /**
+     * Shorter than the timeout of {@code AtExit}. A handler may be waiting for a request that only the close itself
+     * ends.
+     */
     private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -55,7 +58,7 @@ public final class LogHandles
         open.remove(handle);
     }
 
-    /** Makes {@link #close} close this first. Returns the action that undoes that. */
+    /** Makes {@link #close} close the dependent first. Returns an action that cancels the registration. */
     public Runnable closeFirst(final Dependent dependent)
     {
         dependents.add(dependent);

@@ -160,7 +160,7 @@ final class LocalReplicas implements Replicas
         return busy.containsKey(id);
     }
 
-    /** The host reports failures, and the replica's state shows them. */
+    /** Ignores the outcome, because the manager reports failures and the replica's state shows them. */
     void await(final int id, final CompletableFuture<Void> change)
     {
         busy.put(id, change);

@@ -76,7 +76,7 @@ public final class NodeCatalog implements AutoCloseable
     {
         final NamedReplica own = host.log(Catalog.ID);
         final boolean isOpen = own != null && own.fault() == null;
-        // Read before the copy, which is then at least as new, or empty because the replica was opened again.
+        // Read this before the catalog's copy, which is then at least as new, or empty if the replica was reopened.
         final boolean hasCaughtUp =
             isOpen && own.metrics().get(Metric.CAUGHT_UP) == 1 && host.nodes().get(Metric.CAUGHT_UP) == 1;
         final Catalog catalog = catalog();
@@ -111,7 +111,7 @@ public final class NodeCatalog implements AutoCloseable
                     upkeptNs = nowNs;
                     machines.upkeep();
                 }
-                // An interrupt means nothing to this thread, and would keep it from sleeping.
+                // Clear any interrupt, which has no meaning for this thread and would keep it from sleeping.
                 Thread.interrupted();
                 LockSupport.parkNanos(waitNs);
             }
@@ -125,7 +125,7 @@ public final class NodeCatalog implements AutoCloseable
         }
     }
 
-    /** Ends the thread after its current step. The host rejects what that step asks once the node is closing. */
+    /** Stops the thread after its current step. Once the node is closing, the manager rejects that step's requests. */
     @Override
     public void close()
     {

@@ -190,7 +190,9 @@ final class ReplicaImports implements AutoCloseable
         }
     }
 
-    /** A store takes more heap than its snapshot has bytes, and a node whose heap is exhausted stops with all logs. */
+    /**
+     * A store needs more heap than the size of its snapshot, and an exhausted heap stops the node with all its logs.
+     */
     private void checkHeap(final LogPlan plan, final BackupSummary backup) throws IOException
     {
         final long needed = backup.head().snapshot() == null ? 0 : backup.head().snapshot().length();

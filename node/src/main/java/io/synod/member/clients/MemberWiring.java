@@ -12,11 +12,11 @@ import io.synod.transport.aeron.Sleeper;
 /**
  * Connects a member to the node that hosts it.
  *
- * @param peers      takes the frames for other members.
+ * @param peers      receives the frames for other members.
  * @param syncer     woken when there are records to sync.
  * @param feeder     woken when there is something to send to subscribers or peers.
  * @param writers    writes the snapshots.
- * @param reports    takes errors that do not stop the member.
+ * @param reports    receives errors that do not stop the member.
  * @param scope      determines which credentials reach the log.
  * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
  */

@@ -73,7 +73,7 @@ final class ReplyStreams
         return shared;
     }
 
-    /** Opens a stream that no other connection joins. Returns null if the stream is rejected. */
+    /** Opens a stream that no other connection shares. Returns null if the stream is rejected. */
     Shared openAlone(final String channel, final int streamId)
     {
         final ResponseLink stream = opener.open(channel, streamId, termLength);

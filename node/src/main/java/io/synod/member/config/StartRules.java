@@ -5,7 +5,7 @@ package io.synod.member.config;
  * How a member with an empty directory starts.
  *
  * @param isJoining        whether it applies to an existing cluster for admission.
- * @param autoReplace      whether it replaces its old self, without an operator, if its directory was lost.
+ * @param autoReplace      whether it replaces its previous incarnation, without an operator, if its directory was lost.
  * @param startsByMajority whether a majority of the members may form the cluster without the rest.
  * @param listenNs         how long a member that is alone in its list listens for others before it forms a cluster.
  */

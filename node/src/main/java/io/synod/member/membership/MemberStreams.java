@@ -87,7 +87,9 @@ final class MemberStreams
         }
     }
 
-    /** Looks up the members that do not hear from this one again. Their host names may resolve differently by now. */
+    /**
+     * Resolves again the addresses of members that do not hear from this one, because their host names may have moved.
+     */
     void findPeers()
     {
         tried++;
@@ -147,7 +149,10 @@ final class MemberStreams
         }
     }
 
-    /** Whether a member hears from this one. Receiving from it does not prove that its address here is correct. */
+    /**
+     * Whether a member hears from this one. Receiving its messages does not prove that the address used here is
+     * correct.
+     */
     boolean isReached(final int id)
     {
         return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);

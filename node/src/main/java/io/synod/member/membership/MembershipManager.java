@@ -388,7 +388,7 @@ public final class MembershipManager implements Admissions, HelloInbox
     public void onAdmission(
         final int from, final long fromSlot, final long admittedFormation, final DirectBuffer description)
     {
-        // Only a removal is news. A current member learns the membership from its log.
+        // Only a removal matters here. A current member learns the membership from its log.
         if (admittedFormation == formation && Group.digestsIn(description)[memberId] != group.digest(memberId))
         {
             goneEpoch = Math.max(goneEpoch, MembershipDescriptor.epoch(description, 0));

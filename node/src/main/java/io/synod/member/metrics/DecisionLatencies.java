@@ -16,7 +16,7 @@ import io.synod.protocol.MemberSet;
  */
 public final class DecisionLatencies
 {
-    /** How many decided notes are kept at least, for peers that are slower than the quorum. */
+    /** The minimum number of decided notes that are kept, for peers that are slower than the quorum. */
     private static final int SLOW_PEER_NOTES = 15;
 
     private final MemberMetrics metrics;
@@ -76,7 +76,7 @@ public final class DecisionLatencies
         }
     }
 
-    /** With the old ring in both halves, each note is at its index under the new mask. */
+    /** Copies the old ring into both halves, so that each note is at its index under the new mask. */
     private static long[] doubled(final long[] ring)
     {
         final long[] longer = Arrays.copyOf(ring, 2 * ring.length);

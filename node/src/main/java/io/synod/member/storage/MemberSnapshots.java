@@ -39,7 +39,7 @@ public final class MemberSnapshots implements AutoCloseable
     private static final int SESSION_LENGTH = 32;
 
     private final MemberConfig config;
-    /** Takes errors that do not stop the member. */
+    /** Receives errors that do not stop the member. */
     public final Consumer<Throwable> reports;
     public final SnapshotStore store;
     private final SnapshotMailbox mailbox = new SnapshotMailbox();

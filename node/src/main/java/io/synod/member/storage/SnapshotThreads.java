@@ -37,7 +37,7 @@ public final class SnapshotThreads
         threads = new Daemon("synod-snapshot-" + memberId);
     }
 
-    /** Returns the executor of one log. {@code reports} takes what its jobs throw. */
+    /** Returns the executor of one log. {@code reports} receives what its jobs throw. */
     Lane newLane(final Consumer<Throwable> reports)
     {
         return new Lane(reports);
@@ -85,7 +85,7 @@ public final class SnapshotThreads
     {
         private final Lane lane;
         private final Runnable work;
-        /** Null while the job is queued, as is the watch. */
+        /** The thread and the watch are null while the job is queued. */
         private Thread thread;
         private StuckCallDetector watch;
 
@@ -143,7 +143,7 @@ public final class SnapshotThreads
             }
         }
 
-        /** Null unless a job is stuck. */
+        /** Describes a stuck job; null if there is none. */
         public String stall()
         {
             return runningJobs().stream().filter(job -> job.lane == this && job.watch.isStuck()).findFirst()

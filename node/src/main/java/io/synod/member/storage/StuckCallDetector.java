@@ -30,8 +30,8 @@ public final class StuckCallDetector
     }
 
     /**
-     * Takes a counter that changes with progress, and is negative outside application code. Reports only the first
-     * stall.
+     * {@code newProgress} is a counter that changes with progress, and is negative outside application code. Reports
+     * only the first stall.
      */
     public synchronized void look(final long newProgress, final long nowNs)
     {
