@@ -22,7 +22,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class BackupFormat
 {
-    /** Format 2 is taken: it marks a stream of several logs, which starts with the same magic number. */
+    /** Format 2 is already in use: it marks a stream of several logs, which starts with the same magic number. */
     static final int FORMAT = 1;
 
     static final int HEAD_LENGTH = 128;

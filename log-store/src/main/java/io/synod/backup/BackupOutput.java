@@ -9,9 +9,9 @@ import org.agrona.DirectBuffer;
 public interface BackupOutput extends AutoCloseable
 {
     /**
-     * Returns whether the output can take more bytes now. Until it can, the member that serves the backup waits.
+     * Returns whether the output can accept more bytes now. Until it can, the member that serves the backup waits.
      *
-     * @throws IOException if it will never take more.
+     * @throws IOException if it will never accept more.
      */
     boolean pollRoom() throws IOException;
 

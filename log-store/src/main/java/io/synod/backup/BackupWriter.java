@@ -69,9 +69,9 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Returns whether the output can take more bytes now.
+     * Returns whether the output can accept more bytes now.
      *
-     * @throws IOException if it will never take more.
+     * @throws IOException if it will never accept more.
      */
     public boolean pollRoom() throws IOException
     {

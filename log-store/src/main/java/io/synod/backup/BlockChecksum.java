@@ -18,7 +18,7 @@ final class BlockChecksum
     private final CRC32C crc = new CRC32C();
     private final UnsafeBuffer place = new UnsafeBuffer(new byte[PLACE_LENGTH]);
 
-    /** Takes the checksum of the file's head, or 0 to compute that checksum itself. */
+    /** {@code headChecksum} is the checksum of the file's head, or 0 when computing that checksum itself. */
     BlockChecksum(final int headChecksum)
     {
         place.putInt(0, headChecksum, LITTLE_ENDIAN);

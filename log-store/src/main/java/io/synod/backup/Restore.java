@@ -88,7 +88,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         void write() throws IOException;
     }
 
-    /** As above, but runs {@code rest} before it marks the directory as complete. */
+    /** Restores a backup file, and runs {@code rest} before it marks the directory as complete. */
     public static BackupSummary restore(
         final Path file, final Path directory, final JournalConfig config, final long throughSequence, final Rest rest)
         throws IOException
@@ -96,7 +96,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         return restore(BackupInput.of(file), directory, config, throughSequence, rest);
     }
 
-    /** As above, from any input. */
+    /** Restores a backup from any input, and runs {@code rest} before it marks the directory as complete. */
     public static BackupSummary restore(
         final BackupInput file,
         final Path directory,

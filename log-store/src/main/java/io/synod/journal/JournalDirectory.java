@@ -102,8 +102,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Deletes truncated segments that the previous life left behind. The mark is synced first, because that life may
-     * not have synced it. Otherwise a power failure could persist the deletions but not the new first position.
+     * Deletes truncated segments that the previous run left behind. The mark is synced first, because that run may not
+     * have synced it. Otherwise a power failure could persist the deletions but not the new first position.
      */
     private void removeTruncated(final long firstPosition)
     {

@@ -208,8 +208,9 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * An entry with a producer is going to be appended. Releases before 0.2.0 would take it for an ordinary session and
-     * lose the producer, so the new format must reach the disk first. This blocks the writer's thread once per journal.
+     * Call this before appending an entry with a producer. Releases before 0.2.0 would mistake it for an ordinary
+     * session and lose the producer, so the new format must reach the disk first. This blocks the writer's thread once
+     * per journal.
      */
     synchronized void onProducer()
     {

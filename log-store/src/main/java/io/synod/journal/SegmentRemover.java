@@ -77,7 +77,7 @@ final class SegmentRemover
         return true;
     }
 
-    /** Takes the name of a file to recycle, or returns null if there is none. */
+    /** Removes and returns the name of a file to recycle; null if there is none. */
     String takeSpare()
     {
         return spare.poll();

@@ -78,7 +78,7 @@ final class Segments implements AutoCloseable
         filledLimit.setRelease(ALL_FILLED);
     }
 
-    // For startup, before there are other threads.
+    // The following methods are called at startup, before there are other threads.
 
     /** Adds an existing file without mapping it. */
     void found(final String name)
@@ -121,7 +121,7 @@ final class Segments implements AutoCloseable
         growing = newGrowing;
     }
 
-    // For the syncer thread.
+    // The following methods are called by the syncer thread.
 
     void add(final Segment segment)
     {
@@ -204,7 +204,7 @@ final class Segments implements AutoCloseable
         return shared.fromNumber << shift;
     }
 
-    // For the writer thread.
+    // The following methods are called by the writer thread.
 
     /** Publishes that the writer no longer uses shared mappings below this position, which never decreases. */
     void keepFrom(final long position)
@@ -269,7 +269,7 @@ final class Segments implements AutoCloseable
         return i >= 0 && i < now.mapped.length ? now.mapped[(int)i] : null;
     }
 
-    // For any thread.
+    // The following methods may be called by any thread.
 
     GrowingSegment growing()
     {

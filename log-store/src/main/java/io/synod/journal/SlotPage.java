@@ -66,7 +66,7 @@ final class SlotPage
         return from != cells;
     }
 
-    // For the writer thread.
+    // The following methods are called by the writer thread.
 
     /** The page must be {@linkplain #isWritable writable}. */
     void put(final int index, final long value)

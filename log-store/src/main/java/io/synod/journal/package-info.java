@@ -5,8 +5,7 @@
  * <pre>
  *   replica's thread          MappedJournal ----&gt; JournalTail ----&gt; tail ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *                                         | place, read                                               v
- *                                         +--&gt; SlotIndex    Segments &lt;--- SegmentAllocator &lt;--- Syncer, its
- * thread
+ *                                         +--&gt; SlotIndex    Segments &lt;--- SegmentAllocator &lt;--- Syncer
  *                                                 ^            ^                                      |
  *   readers' threads               JournalReader -+------------+        durable &lt; ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *

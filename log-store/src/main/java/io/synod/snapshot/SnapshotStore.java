@@ -393,7 +393,7 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** Takes a damaged snapshot off the list. */
+    /** Removes a damaged snapshot from the list. */
     synchronized SnapshotDamage onDamage(final SnapshotInfo info, final SnapshotDamage damage)
     {
         catalog.onDamage(info, damage);

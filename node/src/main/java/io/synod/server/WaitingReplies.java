@@ -22,7 +22,7 @@ final class WaitingReplies
     /** Enough for a thousand short results, the default limit of requests in flight. */
     static final int MAX_BYTES = 1 << 24;
 
-    /** Instead of a sequence: the answers up to this request are no longer retained. */
+    /** A pseudo sequence, which means that the answers up to this request are no longer retained. */
     static final long LOST = 0;
 
     private static final int HEADER_LENGTH = 32;
@@ -95,8 +95,7 @@ final class WaitingReplies
         final int ringLength = HEADER_LENGTH + (isLong ? 0 : length);
         final int recordLength =
             BitUtil.align(ExpandableRingBuffer.HEADER_LENGTH + ringLength, ExpandableRingBuffer.HEADER_ALIGNMENT);
-        // Twice, because a record that does not fit at the end of the ring begins at its start and leaves the rest
-        // unused.
+        // Count the record twice: if it does not fit at the end of the ring, it wraps to the start and wastes the rest.
         if (ring.size() + 2 * recordLength + longBytes + (isLong ? length : 0) > MAX_BYTES)
         {
             // A dropped query is retried by the client, so it does not stall the state machine.

@@ -92,7 +92,7 @@ public record BranchKeys(String application)
         return table() + "branch/" + id;
     }
 
-    /** Holds the record of a foreign branch. Release 0.1.0 ignores this key; it would take the branch for finished. */
+    /** Holds the record of a foreign branch. Release 0.1.0 would consider the branch finished, but ignores this key. */
     public String foreign(final String id)
     {
         return table() + "foreign/" + id;

@@ -77,7 +77,9 @@ public final class Candidate implements AutoCloseable
         });
     }
 
-    /** After a restore, the main log fails the requests in flight and then continues. A named log fails all. */
+    /**
+     * After a restore, the main log fails only the requests in flight, whereas a named log fails all later ones too.
+     */
     private synchronized boolean isLogGone(final Throwable thrown)
     {
         final Reason reason = SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(null);

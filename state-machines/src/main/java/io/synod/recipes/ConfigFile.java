@@ -99,7 +99,7 @@ final class ConfigFile
         Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Escapes what {@link Properties#load} would take for something else. */
+    /** Escapes the characters that {@link Properties#load} would misinterpret. */
     private static void append(final StringBuilder line, final String text, final boolean isKey)
     {
         for (int i = 0; i < text.length(); i++)

@@ -53,7 +53,7 @@ final class LeasedKey
         Outcomes.then(over, (nothing, thrown) -> live.close());
     }
 
-    /** An empty list says nothing about the key, which may be missing. */
+    /** An empty list of changes means that the key may be missing, so it is treated like a deletion. */
     private synchronized void onChanges(final List<Change> changes)
     {
         final boolean isSeen = !changes.isEmpty() && !changes.get(changes.size() - 1).isDeleted();

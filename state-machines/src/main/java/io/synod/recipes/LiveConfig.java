@@ -46,7 +46,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     private final ConfigFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
-    /** Guarded by itself; the lock is held while they are called. */
+    /** Guarded by its own monitor, which is held while the listeners are called. */
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
     /** The values for listeners and the file; null until they are known. Replaced, never modified. */
     private volatile Map<String, String> texts;

@@ -90,7 +90,7 @@ public final class LiveKeys implements AutoCloseable
         start(false);
     }
 
-    /** The main log fails one read after a restore, and then uses the new cluster. A named log fails all. */
+    /** After a restore, the main log fails one read and then uses the new cluster. A named log fails every read. */
     private void start(final boolean wasReplaced)
     {
         final long askedNs = store.clock().nanoTime();

@@ -105,8 +105,9 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * As above, but blocks up to a timeout. A reply in flight is still awaited then, because it may carry an element
-     * that would have to be given back. {@code onNoAnswer} supplies the result if none comes within a second.
+     * Waits for an element, blocking up to a timeout. A reply in flight is still awaited then, because it may carry an
+     * element that would have to be given back. {@code onNoAnswer} supplies the result if no reply comes within a
+     * second.
      */
     <T> Optional<T> next(
         final Supplier<CompletableFuture<Attempt<T>>> attempt,

@@ -213,7 +213,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
     }
 
-    /** Grants the lock after the cluster has, unless the lease may have expired meanwhile. */
+    /** Hands the lock to the application once the cluster has granted it, unless the lease may have expired. */
     private void begin()
     {
         if (lease.isHeld())

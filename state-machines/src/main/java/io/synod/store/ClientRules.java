@@ -25,7 +25,7 @@ final class ClientRules
     private volatile boolean isEveryMemberUpgraded;
     private volatile boolean hasSeenOlderMember;
     private volatile boolean hasOwners;
-    /** Kept only with folders. Every later lease gets an owner, so this holds for all later states too. */
+    /** Tracked only in a store with folders. Every later lease gets an owner, so once true, this stays true. */
     private volatile boolean areAllOwnersKnown;
 
     ClientRules(final KeyFolders folders)

@@ -11,7 +11,6 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
-/** Helpers for futures. */
 final class Futures
 {
     private Futures()

@@ -86,7 +86,7 @@ public final class KeyValue
         return lease;
     }
 
-    /** Creates one without a lease, for clients of state machines that wrap a store. */
+    /** Creates a key-value pair without a lease, for clients of state machines that wrap a store. */
     @Internal
     public static KeyValue of(
         final byte[] key, final byte[] value, final long revision, final long created, final long version)

@@ -152,7 +152,7 @@ final class LeaseKeeper
         }
         else if (!begun.complete(lease))
         {
-            // The caller no longer waits for it, and would never close it.
+            // The caller no longer waits for the lease, and would never close it.
             lease.close();
         }
     }
@@ -161,7 +161,7 @@ final class LeaseKeeper
     {
         if (isClosed)
         {
-            // It was requested just before the store was closed, and would never be ended.
+            // The lease was requested just before the store was closed, and would never be ended.
             revoke(lease);
             throw new SynodException(Reason.CLOSED, "the store was closed");
         }

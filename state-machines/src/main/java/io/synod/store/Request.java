@@ -38,7 +38,7 @@ final class Request
     /** Replaces the stored users with their next version. */
     static final int REPLACE_USERS = 26;
 
-    /** Wraps a request about leases with the {@link Tenant} that sent it. Only members make it. */
+    /** Wraps a request about leases with the {@link Tenant} that sent it. Only members create this request. */
     static final int OF_TENANT = 27;
 
     static final int CHANGES = 32;

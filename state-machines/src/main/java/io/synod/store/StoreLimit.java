@@ -17,7 +17,7 @@ import io.synod.store.engine.ShareLimit;
  */
 final class StoreLimit extends ShareLimit
 {
-    /** When a member's heap is filling, the history may take the limit divided by this. */
+    /** When a member's heap is filling, the history is limited to the store's heap limit divided by this number. */
     private static final int HISTORY_PART = 4;
 
     private final ClientRules rules;

@@ -145,7 +145,7 @@ final class TxnRunner
         }
     }
 
-    /** A lease from before a restore accepts no new keys, but its existing keys may be updated. */
+    /** Whether a lease accepts a key. A lease from before a restore accepts only updates of its existing keys. */
     private boolean takes(final Lease lease, final byte[] key)
     {
         final Version old = lease == null || lease.isRenewable() ? null : keyspace.get(key);

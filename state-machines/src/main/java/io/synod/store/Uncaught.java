@@ -8,7 +8,7 @@ final class Uncaught
     {
     }
 
-    /** Passes it to the thread's uncaught exception handler, which by default prints it. */
+    /** Passes an exception to the thread's uncaught exception handler, which by default prints it. */
     static void report(final Throwable thrown)
     {
         final Thread thread = Thread.currentThread();

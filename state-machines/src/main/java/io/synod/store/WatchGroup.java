@@ -147,7 +147,7 @@ final class WatchGroup
     private void onAnswer(final long askedNs, final ChangesPage page, final Throwable ex)
     {
         isAsking = false;
-        // The main log fails one query after a restore, and then uses the new cluster. A named log fails all.
+        // After a restore, the main log fails one query and then uses the new cluster. A named log fails every query.
         final boolean isReplaced = ex != null && Futures.hasReason(ex, Reason.CLUSTER_REPLACED);
         final boolean isGone = isReplaced && wasReplaced || ex != null && Futures.hasReason(ex, Reason.NO_SUCH_LOG);
         wasReplaced = isReplaced;

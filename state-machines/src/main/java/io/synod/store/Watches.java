@@ -59,7 +59,7 @@ final class Watches implements AutoCloseable
         });
         if (isClosed)
         {
-            // Closed concurrently: the other thread may have missed this one.
+            // The store was closed concurrently, and the closing thread may have missed this watch.
             watch.close();
         }
         if (fromRevision == 0)

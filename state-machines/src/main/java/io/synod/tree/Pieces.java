@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Fragments records that may exceed one response. Each fragment carries the checksum of the whole record, so the
- * transfer restarts if the record changes meanwhile. {@link #write} fragments; an instance reassembles.
+ * Splits records that may exceed one response into fragments. Each fragment carries the checksum of the whole record,
+ * so the transfer restarts if the record changes meanwhile. The sender calls {@link #write}, and the receiver uses an
+ * instance to reassemble the record.
  */
 final class Pieces
 {

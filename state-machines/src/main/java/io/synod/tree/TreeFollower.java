@@ -7,7 +7,6 @@ import io.synod.annotation.Internal;
 @Internal
 public interface TreeFollower
 {
-    /** Called for each step, in their order. */
     void onApplied(Applied applied);
 
     /** Called when the state was replaced and steps were missed. Anything derived from the old state may be wrong. */

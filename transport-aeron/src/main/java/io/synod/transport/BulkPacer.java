@@ -22,7 +22,9 @@ public final class BulkPacer
 
     /** The bytes of accepts that bulk frames have not matched yet. */
     private long credit;
-    /** As in deficit round robin, only a waiting frame earns credit. Else a former leader would flood the stream. */
+    /**
+     * As in deficit round robin, only a waiting frame earns credit. Otherwise a former leader would flood the stream.
+     */
     private boolean isWaiting;
 
     public static boolean isBulk(final int templateId)

@@ -88,7 +88,7 @@ public final class BlockStorage implements Storage
         return copy;
     }
 
-    // Operations of a journal.
+    // The following methods are called by the journal.
 
     @Override
     public List<String> list()
@@ -266,7 +266,7 @@ public final class BlockStorage implements Storage
         // The contents stay, so that the directory can be opened again.
     }
 
-    // Disk failures.
+    // The following methods simulate disk failures.
 
     /**
      * Simulates a power failure. The selection decides which unsynced blocks survive. {@code keptNameChanges} gets the

@@ -45,7 +45,7 @@ public final class SnapshotDisk implements SnapshotStorage
         this.beforeOperation = beforeOperation;
     }
 
-    // Operations of a store.
+    // The following methods are called by the snapshot store.
 
     @Override
     public void makeDirectory()
@@ -151,7 +151,7 @@ public final class SnapshotDisk implements SnapshotStorage
         nowNs += nanos;
     }
 
-    // Disk failures.
+    // The following methods simulate disk failures.
 
     public void losePower()
     {

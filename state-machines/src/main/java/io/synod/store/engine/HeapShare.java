@@ -60,7 +60,7 @@ public final class HeapShare
         }
     }
 
-    // Called by the thread that applies commands.
+    // The following methods are called by the thread that applies commands.
 
     /** Sets the state's current size. */
     public void onUsed(final long bytes)
@@ -90,7 +90,7 @@ public final class HeapShare
         reports.put(reporter, new Report(itsLimit, timeNs));
     }
 
-    // Called by other threads, too.
+    // The following methods may also be called by other threads.
 
     /** Sets the bytes used by the other state machines of this log. */
     public void onOthers(final long bytes)

@@ -5,27 +5,27 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /**
- * One item for each key, in the order of the keys: a B+ tree. {@link #freeze} costs nothing: each node belongs to an
- * edition, only those of the present edition are changed in place, and others are copied first.
+ * A B+ tree with one item per key. It is copy-on-write, so {@link #freeze} costs nothing: each node belongs to an
+ * edition, and only nodes of the current edition are changed in place. Older nodes are copied first.
  */
 public final class KeyTree<T extends KeyTree.Item>
 {
     /** A value in a tree. */
     public interface Item
     {
-        /** Must not be changed. */
+        /** The item's key. The array must not be modified. */
         byte[] key();
     }
 
-    /** A node with fewer items is joined with its neighbour if both together leave room for more. */
+    /** A node with fewer items is merged with its neighbour, if the merged node would still have spare room. */
     private static final int FEW = TreeNode.CAPACITY / 4;
     private static final int MAX_JOINED = TreeNode.CAPACITY * 3 / 4;
 
     private Object edition = new Object();
     private TreeNode root;
-    /** Made by the last {@link #put}: the upper part of a node that was full. */
+    /** The upper part of a node that {@link #put} has just split, which is yet to be inserted into the parent. */
     private TreeNode upper;
-    /** Where the last {@link #get} has found a key; null if it has found none. */
+    /** The leaf in which the last {@link #get} found its key; null if the key was missing. */
     private TreeNode foundIn;
     private int foundAt;
 
@@ -39,14 +39,14 @@ public final class KeyTree<T extends KeyTree.Item>
         this.root = root == null ? new TreeNode(edition, true) : root;
     }
 
-    /** All that is here now. Other threads may read it while this tree is changed. */
+    /** Returns an immutable snapshot, which other threads may read while this tree changes. */
     public KeyTree<T> freeze()
     {
         edition = new Object();
         return new KeyTree<>(root);
     }
 
-    /** As {@link #get}, for any number of threads that read a frozen tree. */
+    /** Like {@link #get}, but changes no fields, so several threads can call it on a frozen tree. */
     public T find(final byte[] key)
     {
         final TreeNode node = leafOf(key);
@@ -80,10 +80,10 @@ public final class KeyTree<T extends KeyTree.Item>
         return foundIn == null ? null : itemOf(node, index);
     }
 
-    /** As {@link #put}, for a key that {@link #get} has found just before. */
+    /** A faster {@link #put}, for a key that the last call of {@link #get} found. */
     public void replace(final T item)
     {
-        // All nodes above one that may be changed may be changed too, so that they need not be copied either.
+        // If the leaf belongs to the current edition, so do all its ancestors, and nothing needs to be copied.
         if (foundIn.isOf(edition))
         {
             foundIn.items[foundAt] = item;
@@ -173,7 +173,7 @@ public final class KeyTree<T extends KeyTree.Item>
         return node;
     }
 
-    /** Makes one child of two, if there is room. */
+    /** Merges the child at an index with the next child, if their items fit into one node. */
     private void join(final TreeNode node, final int index)
     {
         final TreeNode right = node.child(index + 1);
@@ -187,7 +187,10 @@ public final class KeyTree<T extends KeyTree.Item>
         node.remove(index + 1);
     }
 
-    /** Visits the keys in {@code [from, limit)} in order; a null limit is none. False if the visitor stopped it. */
+    /**
+     * Visits the keys in {@code [from, limit)} in order. A null limit means no upper bound. Returns false if the
+     * visitor stopped the scan.
+     */
     public boolean scan(final byte[] from, final byte[] limit, final Predicate<T> visitor)
     {
         return scan(root, from, limit, visitor);

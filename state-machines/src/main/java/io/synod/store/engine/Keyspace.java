@@ -10,46 +10,46 @@ import java.util.function.Predicate;
 
 /**
  * Keys and values with their history. Changes belong to the next revision until {@link #commit}. Revisions from
- * {@link #oldest} on can be read. The last changes before them are kept a little longer, for watches that are almost
- * up to date; what lies before those is forgotten in small steps, which nobody can see.
+ * {@link #oldest} on can be read. The most recently compacted changes are kept a little longer, for watches that are
+ * almost up to date. Older versions are freed ("forgotten") in small steps, which has no visible effect.
  */
 public final class Keyspace
 {
     public static final long DEFAULT_HISTORY_BYTES = 64L << 20;
-    /** Old versions that are forgotten at each commit, beside as many as it has made. */
+    /** Each commit may forget this many more old versions than it has created. */
     private static final int FORGOTTEN_AT_ONCE = 8;
     private static final int RECLAIMED_AT_ONCE = 1 << 10;
-    /** Of an empty store. */
+    /** The revision of an empty store. */
     private static final long FIRST_REVISION = 1;
-    /** More changes than are made behind a backup, for a clock that was set back. */
+    /** How far a restore advances the revision if the clock was set back: more than all changes since a backup. */
     private static final long RESTORED_GAP = 1L << 32;
-    /** An upper bound of the rate of changes: fewer than one in this time. */
+    /** A store is assumed to make fewer than one change in this time, on average. */
     private static final long NS_FOR_A_CHANGE = 1_000;
-    /** Compacted changes that a watch may still go on from. */
+    /** How many compacted changes are kept so that a watch can still resume from them. */
     private static final int MAX_COMPACTED = 1 << 12;
     private static final long MAX_COMPACTED_BYTES = 4L << 20;
 
     private final Leases leases = new Leases();
     private final AtomicInteger views = new AtomicInteger();
-    /** Versions that left the history while a view could still look behind them. */
+    /** Versions that left the history while a frozen view might still follow their links to older versions. */
     private final ArrayDeque<Version> viewed = new ArrayDeque<>();
-    /** The first of them, which no view needs any more: one that is frozen later ends its search at them. */
+    /** How many of the first {@link #viewed} versions no view needs any more. Later views never look past them. */
     private int unviewed;
-    /** The newest version of each key, deleted ones too as long as the history has them. */
+    /** The newest version of each key, including deletions that are still in the history. */
     private KeyTree<Version> tree = new KeyTree<>();
-    /** The same without deleted ones, so that nobody who reads the newest state has to walk over them. */
+    /** Like {@link #tree} without the deletions, so that reads of the latest state need not skip them. */
     private KeyTree<Version> live = new KeyTree<>();
     private Changes changes = new Changes();
     /** Index of the first change that is not compacted. */
     private long kept;
     private long historyBytes;
-    /** Index of the first change that a watch may go on from. */
+    /** Index of the first change from which a watch can resume. */
     private long watchable;
     private long compactedBytes;
-    /** Since versions were forgotten last: at least as much is forgotten at once. */
+    /** Bytes added since the last call of {@link #forget}. The next call tries to free at least as many. */
     private long addedBytes;
     private long mostHistoryBytes = DEFAULT_HISTORY_BYTES;
-    /** Of all changes that are not forgotten yet. */
+    /** The size of all changes that have not been forgotten yet. */
     private long changesBytes;
     /** The revision of the last change that was forgotten. */
     private long forgottenThrough = FIRST_REVISION;
@@ -57,9 +57,9 @@ public final class Keyspace
     private long mostRetainedBytes;
     private long revision = FIRST_REVISION;
     private long oldest = FIRST_REVISION;
-    /** Of the store when nothing had changed yet, or the cluster was restored from a backup. */
+    /** The revision at which the history starts: that of an empty store, or the one that the last restore jumped to. */
     private long firstRevision = FIRST_REVISION;
-    /** Bytes; 0 as long as values have only the length that all releases take. */
+    /** The maximum length of a value in bytes; 0 while the default limit applies, which all releases accept. */
     private int longestValue;
     private byte[] users = {};
     private long usersDigest;
@@ -68,9 +68,9 @@ public final class Keyspace
     private long keys;
     private long bytes;
     private long liveHeap;
-    /** Of what was there before, and is kept for the history. */
+    /** Heap bytes of replaced values and of deletions, which are kept for the history. */
     private long oldHeap;
-    /** What the versions in {@link #viewed} still hold. */
+    /** Heap bytes that the versions in {@link #viewed} still retain. */
     private long viewedHeap;
     private long digest;
 
@@ -79,7 +79,7 @@ public final class Keyspace
         return leases;
     }
 
-    /** Of the last change; 1 if there was none. */
+    /** The revision of the last change; 1 if there was none. */
     public long revision()
     {
         return revision;
@@ -106,7 +106,7 @@ public final class Keyspace
         return firstRevision == FIRST_REVISION ? 0 : firstRevision;
     }
 
-    /** Above all numbers of leases that were granted before the cluster was restored from a backup. */
+    /** A base for new lease ids that is above the ids generated before the last restore from a backup. */
     public long leaseBase()
     {
         return firstRevision - FIRST_REVISION;
@@ -117,15 +117,15 @@ public final class Keyspace
         return keys;
     }
 
-    /** Of keys and values in memory, about, without their history. */
+    /** The approximate size of the current keys and values in memory, without their history. */
     public long bytes()
     {
         return bytes;
     }
 
     /**
-     * Bytes of heap, about, with the history. What lies beyond {@link #mostHistoryBytes} or is compacted does not
-     * count: each change gives up at least as much of it as it adds.
+     * Approximate heap bytes, including the history. History that exceeds {@link #mostHistoryBytes} or is compacted
+     * does not count, because each change frees at least as much of it as the change adds.
      */
     public long heapBytes()
     {
@@ -175,13 +175,13 @@ public final class Keyspace
         return mostHistoryBytes;
     }
 
-    /** The same for the same keys, values, revisions and leases. */
+    /** A hash that is equal for equal keys, values, revisions and leases. */
     public long digest()
     {
         return digest + usersDigest;
     }
 
-    /** The users of gateways, as those wrote them; empty if there are none. Never changed in place. */
+    /** The gateways' users, in the gateways' own encoding; empty if there are none. Never changed in place. */
     public byte[] users()
     {
         return users;
@@ -198,21 +198,21 @@ public final class Keyspace
         return isNext;
     }
 
-    /** The version number with which users begin; 0 if there are none. */
+    /** The version number at the start of the encoded users; 0 if there are no users. */
     public static long numberOf(final byte[] users)
     {
         return users.length == 0 ? 0 : ByteBuffer.wrap(users).getLong();
     }
 
-    /** The newest version, also one of this transaction; null if there is no such key. */
+    /** The newest version of a key, including uncommitted changes; null if there is no such key. */
     public Version get(final byte[] key)
     {
         return live.get(key);
     }
 
     /**
-     * Visits the keys in {@code [from, limit)} in order, as of a revision. A null limit is none, and revision 0 is the
-     * newest. Returns false if the visitor stopped it.
+     * Visits the keys in {@code [from, limit)} in order, as of a revision. A null limit means no upper bound, and
+     * revision 0 means the latest. Returns false if the visitor stopped the scan.
      */
     public boolean scan(
         final byte[] from, final byte[] limit, final long atRevision, final Predicate<Version> visitor)
@@ -256,7 +256,7 @@ public final class Keyspace
         return forgottenThrough;
     }
 
-    /** What was valid at a revision; null if the key was not there yet. */
+    /** Returns the version that was current at a revision; null if the key did not exist yet. */
     static Version at(final Version newest, final long revision)
     {
         Version version = newest;
@@ -282,7 +282,7 @@ public final class Keyspace
     private Version change(final byte[] key, final byte[] value, final long lease)
     {
         final Version older = tree.get(key);
-        // The same key is the same object: one copy of its bytes is enough.
+        // All versions of a key share one array for the key's bytes.
         final Version next = Version.after(older, older == null ? key : older.key(), value, revision + 1, parts, lease);
         parts++;
         apply(older, next);
@@ -319,7 +319,7 @@ public final class Keyspace
         leases.onChange(older, next);
     }
 
-    /** What the history holds because of a change: what was there before, too. */
+    /** A change's size in the history: the larger of the new version and the one that it replaces. */
     private static long sizeOf(final Version change)
     {
         final Version older = change.older();
@@ -337,7 +337,7 @@ public final class Keyspace
         }
     }
 
-    /** Ends a transaction. If it has changed anything, this is a new revision. */
+    /** Ends a transaction. If the transaction changed anything, the revision advances. */
     public void commit()
     {
         if (parts > 0)
@@ -352,25 +352,25 @@ public final class Keyspace
         parts = 0;
     }
 
-    /** Whether the next change also has to forget more than one that is as long as itself. */
+    /** Whether the history exceeds its limit, so that the next change must compact more than its own size. */
     public boolean hasTooMuchHistory()
     {
         return historyBytes > mostHistoryBytes;
     }
 
-    /** How long values may be, if the cluster has allowed more than all releases take; else 0. */
+    /** The maximum length of a value, if {@link #allowValues} has raised it above the default; otherwise 0. */
     public int longestValue()
     {
         return longestValue;
     }
 
-    /** Raises the limit of a value's length. It never falls: what was put must stay readable. */
+    /** Raises the maximum length of a value. It never falls, because stored values must stay readable. */
     public void allowValues(final int newLongest)
     {
         longestValue = Math.max(longestValue, newLongest);
     }
 
-    /** A version that is still there, whether the key has changed since or not; null if it was forgotten. */
+    /** Finds a specific version of a key, even if the key has changed since; null if that version was forgotten. */
     public Version find(final byte[] key, final long atRevision, final long number)
     {
         Version version = tree.get(key);
@@ -381,13 +381,15 @@ public final class Keyspace
         return version;
     }
 
-    /** Keeps less or more of the history from now on. */
+    /** Sets the size limit of the history. The next change enforces it. */
     public void keepHistory(final long newMostBytes)
     {
         mostHistoryBytes = newMostBytes;
     }
 
-    /** Gives up what is older than a revision, which lies from {@link #oldest} through {@link #revision}. */
+    /**
+     * Discards the history before a revision, which must be between {@link #oldest} and {@link #revision}, inclusive.
+     */
     public void compact(final long newOldest)
     {
         oldest = newOldest;
@@ -397,7 +399,7 @@ public final class Keyspace
             compactedBytes += changes.bytes(kept);
             kept++;
         }
-        // A reader may be in the middle of the last one.
+        // Always keep the last compacted revision, because a watch may have read only part of it.
         while ((kept - watchable > MAX_COMPACTED || compactedBytes > MAX_COMPACTED_BYTES) &&
             changes.revision(watchable) != changes.revision(kept - 1))
         {
@@ -409,9 +411,9 @@ public final class Keyspace
     }
 
     /**
-     * Jumps past all revisions that any cluster of this log can have given out since the backup, even one that was
-     * restored from a later backup, by taking the time in microseconds. A client that knows an old revision is told
-     * that it was compacted.
+     * Called after a restore. Sets the revision to the time in microseconds, and so skips all revisions that any
+     * cluster of this log can have issued since the backup, even a cluster restored from a later backup. A client that
+     * asks for an old revision is told that it was compacted.
      */
     public void leap(final long timeNs)
     {
@@ -421,12 +423,12 @@ public final class Keyspace
         leases.expireAll();
         if (users.length > 0)
         {
-            // Gateways that stayed up know versions that are not in the backup.
+            // Raise the users' version too: gateways that stayed up may know versions that are not in the backup.
             restoreUsers(ByteBuffer.wrap(users.clone()).putLong(0, revision).array());
         }
     }
 
-    /** Jumps to a higher revision and gives up the history, which ends all watches. */
+    /** Jumps to a higher revision and discards the history, which ends all watches. */
     public void skipTo(final long newRevision)
     {
         revision = newRevision;
@@ -490,13 +492,15 @@ public final class Keyspace
         changes.forEach(changes.indexOf(fromRevision, fromPart), visitor);
     }
 
-    /** How many changes there are from a place on. */
+    /** Counts the changes from a revision and part on. */
     public long changesFrom(final long fromRevision, final int fromPart)
     {
         return changes.size() - changes.indexOf(fromRevision, fromPart);
     }
 
-    /** The state as it is now. Another thread may read it while this one changes the keyspace, and must close it. */
+    /**
+     * Returns a view of the current state. Another thread may read it while the keyspace changes, and must close it.
+     */
     public KeyspaceView freeze()
     {
         if (views.getAndIncrement() == 0)
@@ -510,7 +514,7 @@ public final class Keyspace
             new ArrayList<>(leases.all().stream().map(KeyspaceView.LeaseState::of).toList()), views::decrementAndGet);
     }
 
-    // Restoring.
+    // The following methods load a snapshot.
 
     void clear(final KeyspaceView.Head head)
     {
@@ -552,7 +556,7 @@ public final class Keyspace
         usersDigest = restored.length == 0 ? 0 : (long)Arrays.hashCode(restored) << Integer.SIZE / 2;
     }
 
-    /** A version that was there before the first change. Keys come in their order. */
+    /** Loads a version that predates the snapshot's first change. Call this in key order. */
     void restoreOld(final Version version)
     {
         tree.put(version);

@@ -11,7 +11,7 @@ public final class Version implements KeyTree.Item
     /** Heap bytes of a version, excluding its key and value. */
     private static final int OVERHEAD = 128;
 
-    /** Arrays of this size or more take whole G1 regions, which are 1 MiB unless the heap has gigabytes. */
+    /** Arrays of this size or more occupy whole G1 regions, which are 1 MiB unless the heap has gigabytes. */
     private static final int HUMONGOUS = (1 << 19) - 16;
     private static final int REGION = 1 << 20;
 

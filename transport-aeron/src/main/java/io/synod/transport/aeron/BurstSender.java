@@ -21,7 +21,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 final class BurstSender
 {
-    /** Per stream and cycle, so that other streams and the member's own work get their turn. */
+    /** The limit per stream and cycle, so that other streams and the member's own work get their turn. */
     private static final int MAX_BYTES = 256 << 10;
 
     /** {@code NetworkPublication.send}; null in a version of Aeron that does not have it. */
@@ -60,7 +60,9 @@ final class BurstSender
         }
     }
 
-    /** Takes over a stream until the end of this cycle. Returns false if the caller has to send its datagram. */
+    /**
+     * Defers a stream's sending to the end of this cycle. Returns false if the caller must send its datagram itself.
+     */
     boolean tryDefer(final SendEndpoint endpoint, final StreamFlow flow)
     {
         if (isGathering || !burst.isEmpty())

@@ -182,7 +182,7 @@ final class GrowingPublication implements AutoCloseable
         return current.isOpen();
     }
 
-    /** Whether none is open, and opening one has failed at least once. */
+    /** Whether no publication is open, and opening one has failed at least once. */
     boolean isRefused()
     {
         return current.isRefused();

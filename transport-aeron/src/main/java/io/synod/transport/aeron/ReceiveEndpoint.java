@@ -39,7 +39,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     /** If this many cycles in a row find a datagram, the socket has a backlog, and short reads continue too. */
     private static final int BACKLOG_CYCLES = 8;
 
-    /** Per cycle, so that the member's own work gets its turn. */
+    /** The limit per cycle, so that the member's own work gets its turn. */
     private static final int MAX_BYTES = 256 << 10;
     private static final int MAX_READS = MAX_BYTES / LONG_READ;
     /** More than Linux coalesces, so that a forged datagram cannot cause much more work than a real read. */
@@ -202,7 +202,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
                 case HeaderFlyweight.HDR_TYPE_RTTM -> onRttMeasurement(probe, frame, length, source, 0);
                 default ->
                 {
-                    // The other kinds are for senders.
+                    // The other frame types are meant for senders.
                 }
             }
         }

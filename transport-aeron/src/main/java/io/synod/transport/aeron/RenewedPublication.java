@@ -191,7 +191,7 @@ final class RenewedPublication implements AutoCloseable
         return publication != null;
     }
 
-    /** For the owner: whether none is open, and opening one has failed at least once. */
+    /** Whether no publication is open, and opening one has failed at least once. Called by the owner. */
     boolean isRefused()
     {
         return isRefused && publication == null;

@@ -118,7 +118,6 @@ final class SealedSockets
         }
     }
 
-    /** Uses other keys from now on. */
     void replace(final Keys keys)
     {
         sessions.replace(keys);

@@ -79,7 +79,7 @@ final class StreamFlow
     }
 
     /**
-     * Sends a datagram that Aeron has made, and returns its length. Returns 0 if the window is full: Aeron then offers
+     * Sends a datagram that Aeron has built, and returns its length. Returns 0 if the window is full: Aeron then offers
      * it again in its next cycle.
      */
     int send(final ByteBuffer datagram, final InetSocketAddress to)

@@ -24,7 +24,7 @@ final class UdpOffload
     /** Set this system property to {@code false} to send and receive one datagram per system call. */
     static final String PROPERTY = "synod.udpOffload";
 
-    /** The most datagrams that Linux takes in one call since 4.18. */
+    /** The most datagrams that Linux accepts in one call, since version 4.18. */
     static final int MAX_SEGMENTS = 64;
 
     private static final int SOL_UDP = 17;

@@ -12,7 +12,7 @@ import io.synod.transport.FrameError;
 /** Checks numbers in received messages of the client schema. */
 final class ClientRules
 {
-    /** The least code of {@link Proposal}. */
+    /** The lowest code of {@link Proposal}. */
     static final long MIN_CODE = Proposal.PRODUCER_LIMIT;
 
     private static final int FLUSHED = 1;

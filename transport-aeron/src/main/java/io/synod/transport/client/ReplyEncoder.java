@@ -81,7 +81,7 @@ public final class ReplyEncoder implements ReplyOutbox
         this(identity, memberId, connectionId, sink, MachineReplies.MAX_PART_LENGTH);
     }
 
-    /** As above, but splits state machine results that are longer than {@code maxWholeReply} bytes. */
+    /** Creates an encoder that splits state machine results longer than {@code maxWholeReply} bytes. */
     public ReplyEncoder(
         final ClientIdentity identity,
         final int memberId,

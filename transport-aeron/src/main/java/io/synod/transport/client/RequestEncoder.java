@@ -91,7 +91,7 @@ public final class RequestEncoder implements RequestOutbox
         return head.send(ConnectEncoder.TEMPLATE_ID, ConnectEncoder.BLOCK_LENGTH, from + length);
     }
 
-    /** Refuses a channel that no member would accept. It comes from the configuration. */
+    /** Rejects a configured response channel that no member would accept. */
     private static void requireChannel(final String channel)
     {
         final int length = channel.length();

@@ -22,7 +22,7 @@ public interface RequestInbox
     /** A copy with a higher id is not recorded as the member's last backup, because it may be part of a larger one. */
     long PROVISIONAL_BACKUPS = 1L << 48;
 
-    /** The id that asks for no copy, but records that a whole backup was written. An empty part acknowledges it. */
+    /** This backup id requests no copy, but records that a whole backup was written. An empty part acknowledges it. */
     long BACKUP_CONFIRMATION = 1L << 49;
 
     /** A client connects. It supports this schema version, and must not be sent newer messages. */

@@ -13,7 +13,7 @@ public final class SubscriptionCredit
     /** The limit until the client sends one. */
     public static final int INITIAL = 32 << 10;
 
-    /** The approximate memory that a frame takes on the client in addition to its part. */
+    /** The approximate memory that a frame uses on the client in addition to its part. */
     private static final int FRAME_COST = 96;
 
     private SubscriptionCredit()

@@ -20,11 +20,10 @@ public record ZoneRisk(Cause cause, int logs, String zone, List<String> examples
         LAYOUT,
         /** The log has fewer than three replicas. */
         FEW_REPLICAS,
-        /** A placement that survives exists, and the log has yet to reach it. */
+        /** A placement exists that survives the loss of any zone, but the log has not moved to it yet. */
         MOVING
     }
 
-    /** Copies the list. */
     public ZoneRisk
     {
         examples = List.copyOf(examples);
