@@ -12,9 +12,9 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 
 /**
- * Applies an {@link ErrorPolicy} to one log or partition. Later records wait for a failed one, so there is at most one.
- * It has no thread and no clock: the reader reports a failure, and then asks for the {@link #next} step until the
- * record is passed. Only {@link #failure} is thread-safe.
+ * Applies an {@link ErrorPolicy} to one log or partition. Later records wait for a failed record, so at most one is
+ * failing at a time. This class has no thread and no clock: the reader reports a failure, and then calls {@link #next}
+ * until it may continue. Only {@link #failure} is thread-safe.
  *
  * @hidden
  */
@@ -50,7 +50,7 @@ public final class Attempts
         }
     }
 
-    /** One failed attempt. If the record is undecodable, the thrown exception has the codec's as its cause. */
+    /** One failed attempt. If the record is undecodable, the cause of {@code thrown} is the codec's exception. */
     @SuppressWarnings("ArrayRecordComponent")
     public record Failed(long sequence, long timeNs, byte[] command, Throwable thrown, boolean isUndecodable)
     {
@@ -73,12 +73,11 @@ public final class Attempts
     private int attempts;
     private int failedSends;
     private long dueNs;
-    /** Completes with the target's failure, or null. Null unless a dead letter is in flight. */
+    /** Null unless a dead letter is in flight. Completes with the target's failure, or with null on success. */
     private CompletableFuture<Throwable> sending;
     private Throwable stopCause;
     private volatile ListenerStatus.Failure failure;
 
-    /** Starts without a failure. */
     public Attempts(final ErrorPolicy policy, final Origin origin, final ErrorReports reports)
     {
         this.policy = Objects.requireNonNull(policy, "policy must not be null");
@@ -98,7 +97,7 @@ public final class Attempts
         return phase != Phase.CLEAR;
     }
 
-    /** Returns whether the reader stays at its next record. */
+    /** Returns whether the reader has stopped at its next record. */
     public boolean isStopped()
     {
         return phase == Phase.STOPPED;
@@ -150,7 +149,7 @@ public final class Attempts
         }
     }
 
-    /** The record with this sequence cannot be read, so there is nothing to retry or to send. */
+    /** Stops the reader at a record that cannot be read, because there is nothing to retry or to send. */
     public void onUnreadable(final long sequence, final Throwable thrown)
     {
         attempts = 1;
@@ -181,19 +180,18 @@ public final class Attempts
             origin.partition().orElse(0), sequence, attempts, phase == Phase.STOPPED, cause.toString());
     }
 
-    /** Returns what has stopped the reader. */
     public Throwable stopCause()
     {
         return stopCause;
     }
 
-    /** Returns whether the reader has stopped, and the rest of its listener continues. */
+    /** Returns whether only this partition has stopped, while the rest of the listener continues. */
     public boolean isConfined()
     {
         return phase == Phase.STOPPED && policy.isConfined() && origin.partition().isPresent() && !isFatal(stopCause);
     }
 
-    /** Decides about the next record. It may send a dead letter. */
+    /** Decides what the reader does with its next record, and sends a dead letter if one is due. */
     public Step next(final long nowNs)
     {
         return switch (phase)

@@ -32,7 +32,7 @@ public final class ErrorPolicy
 
     private static final Duration MIN_BACKOFF = Duration.ofMillis(1);
     private static final Duration MAX_BACKOFF = Duration.ofDays(1);
-    /** Causes may form a cycle. */
+    /** Limits the search through an exception's causes, which may form a cycle. */
     private static final int MAX_CAUSES = 32;
 
     private final boolean skips;

@@ -23,7 +23,7 @@ public final class ErrorReports
     private final AtomicLong deadLetters = new AtomicLong();
     private final AtomicLong overtaken = new AtomicLong();
 
-    /** Logs the messages that have at least this level. */
+    /** Creates an instance that logs only messages at or above {@code threshold}. */
     public ErrorReports(final Level threshold)
     {
         this.threshold = threshold;

@@ -13,9 +13,10 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 
 /**
- * A subscription that first checks a {@link LogPosition}. If the position has a time, it reads the command before the
- * position again, the <i>anchor</i>, and compares the times. The check is part of the subscription that then delivers
- * the commands, so no restore can come between the two. Until a command arrives, it also asks for the end of the log.
+ * A subscription that first validates a {@link LogPosition}. If the position has a time, the subscription rereads the
+ * command before the position (the <i>anchor</i>) and compares the two times. The same underlying subscription then
+ * delivers the commands, so no restore can happen between the check and the delivery. Until a command arrives, it also
+ * checks that the position is not beyond the end of the log.
  *
  * @hidden
  */
@@ -23,7 +24,7 @@ import io.synod.failure.SynodFailure;
 @Internal
 public final class FromPosition implements Subscription
 {
-    /** Nothing wakes a waiting thread when the end of the log becomes known. */
+    /** The lookup of the log's end wakes no waiting thread, so its result is polled at this interval. */
     private static final Duration END_CHECK_INTERVAL = Duration.ofMillis(20);
 
     private final OrderedLog log;
@@ -153,7 +154,10 @@ public final class FromPosition implements Subscription
         }
     }
 
-    /** Retention may have deleted the anchor and nothing after it. The log is then at least as long as the position. */
+    /**
+     * Continues without the anchor, if retention has deleted it but no later command. That also proves that the
+     * position is not beyond the end of the log.
+     */
     private void skipAnchor(final LogTruncatedException truncation)
     {
         onEndChecked();
@@ -176,7 +180,7 @@ public final class FromPosition implements Subscription
     {
         if (needsAnchor && commands.nextSequence() >= position.nextSequence())
         {
-            // A filtered view has passed over the anchor, so the reader cannot have consumed that command.
+            // A filtered view has skipped the anchor, so the reader cannot have consumed that command.
             failure = PositionException.afterOtherCommand(position, position.timeNs());
             throw failure;
         }

@@ -33,15 +33,15 @@ public interface Listener extends AutoCloseable
     CompletableFuture<Void> completion();
 
     /**
-     * Waits until the listener has passed a command, for example one that the caller has just appended. The caller then
-     * sees everything that the handler wrote up to that command.
+     * Waits until the listener has handled or skipped a command, for example one that the caller has just appended. The
+     * caller then sees everything that the handler wrote up to that command.
      *
      * @param sequence the command's sequence.
      * @param timeout  how long to wait.
      * @return false if the timeout expired first.
      * @throws InterruptedException if this thread is interrupted.
      * @throws SynodException if the listener stops before that command, with its failure as the cause; or if the
-     *         handler calls this method and would wait for itself.
+     *     handler calls this method and would wait for itself.
      */
     boolean awaitHandled(long sequence, Duration timeout) throws InterruptedException;
 

@@ -12,9 +12,9 @@ import java.util.Optional;
  * @param cause       why the listener has stopped, if the state is {@link State#FAILED}.
  * @param failures    the records that the listener is retrying or has stopped at, in the order of their partitions.
  * @param retries     how often a record was delivered again after a failure.
- * @param skipped     the records that {@link ErrorPolicy#skip} has passed.
- * @param deadLetters the records that the target of {@link ErrorPolicy#deadLetter} has acknowledged.
- * @param overtaken   the records that were passed because retention had overtaken the consumer of a topic.
+ * @param skipped     the number of records that {@link ErrorPolicy#skip} has skipped.
+ * @param deadLetters the number of records that the target of {@link ErrorPolicy#deadLetter} has acknowledged.
+ * @param overtaken   the number of records that retention deleted before a topic's consumer had read them.
  */
 public record ListenerStatus(
     State state, Optional<Throwable> cause, List<Failure> failures, long retries, long skipped, long deadLetters,

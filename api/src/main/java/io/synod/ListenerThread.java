@@ -25,7 +25,7 @@ final class ListenerThread implements Listener
 {
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
-    /** A close waits this long for a dead letter, so that a restart does not send it again. */
+    /** How long closing waits for a dead letter in flight, so that a restart does not send it again. */
     private static final long DEAD_LETTER_MS = 1000;
 
     private final CommandHandler handler;
@@ -40,14 +40,14 @@ final class ListenerThread implements Listener
     private volatile boolean isClosing;
     private volatile boolean isServed;
     private volatile long nextSequence;
-    /** 0 until the subscription knows where it starts. */
+    /** The last command that was handled or skipped; 0 until the subscription knows where it starts. */
     private final AtomicLong passedThrough = new AtomicLong();
     /** The lowest sequence that a thread in {@link #awaitHandled} waits for. Written under the lock. */
     private volatile long awaited = Long.MAX_VALUE;
     /** Stays true if the handler's failure stops the listener. */
     private boolean isInHandler;
 
-    /** Ends a poll without passing its command, which the subscription then delivers again. */
+    /** Thrown to end a poll without consuming the current command, which the subscription then delivers again. */
     private static final class NotYet extends RuntimeException
     {
         private static final long serialVersionUID = 1;
@@ -73,7 +73,7 @@ final class ListenerThread implements Listener
         nextSequence = subscription.nextSequence();
     }
 
-    /** Subscribes on the calling thread, and starts the listener's thread. The name is null if there is none. */
+    /** Subscribes on the calling thread, and starts the listener's thread. {@code name} may be null. */
     static Listener start(
         final OrderedLog log, final String name, final Start start, final ErrorPolicy policy,
         final CommandHandler handler)
@@ -129,7 +129,7 @@ final class ListenerThread implements Listener
         }
     }
 
-    /** Returns false if the failed command is to be passed, and throws if the subscription must stay at it. */
+    /** Returns true to retry the failed command, and false to skip it. Throws if the subscription must stay at it. */
     private boolean isRetryDue()
     {
         // A handler may fail because the application is shutting down, which is no reason to skip its command.
@@ -222,7 +222,10 @@ final class ListenerThread implements Listener
         }
     }
 
-    /** Avoids a memory fence per command. A waiter that this misses checks again after {@link #RECHECK_NS}. */
+    /**
+     * Publishes progress without a full memory fence per command. The signal may therefore miss a waiting thread, which
+     * checks again after {@link #RECHECK_NS}.
+     */
     private void pass(final long sequence)
     {
         passedThrough.setRelease(sequence);
@@ -329,7 +332,6 @@ final class ListenerThread implements Listener
     {
         final boolean hasEnded = termination.isStopped();
         final Optional<ListenerStatus.Failure> failure = attempts.failure();
-        // A log has no partitions, so the listener has failed even while its thread still saves the position.
         final Throwable stopping =
             failure.filter(ListenerStatus.Failure::isStopped).map(each -> attempts.stopCause()).orElse(null);
         return reports.status(hasEnded, hasEnded ? termination.join() : stopping, failure.stream().toList());

@@ -15,12 +15,12 @@ import java.util.Objects;
  */
 public record LogInfo(String name, int id, LogOptions options, List<Integer> replicas, State state)
 {
-    /** The phases in the life of a log. Later releases may add constants. */
+    /** The phases in a log's lifecycle. Later releases may add constants. */
     public enum State
     {
         /** The replicas are starting. If one of their members fails meanwhile, the log gets another id. */
         CREATING,
-        /** The log is on its replicas. */
+        /** The log is running on its replicas. */
         LIVE,
         /** A replica is being added or removed. The log remains available. */
         MOVING

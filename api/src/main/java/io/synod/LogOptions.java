@@ -315,8 +315,8 @@ public final class LogOptions
     }
 
     /**
-     * Compares these options with those of a log that exists. Options that are not set here, or have their default,
-     * are left out.
+     * Compares these options with the options of an existing log. Options that are not set here, or have their default
+     * value, are not compared.
      *
      * @return a description of each difference, such as {@code replicas is 1, not 5}.
      */

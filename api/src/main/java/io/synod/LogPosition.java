@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public record LogPosition(int logId, long nextSequence, long timeNs)
 {
-    /** The id of a position that was stored as a bare sequence. */
+    /** The log id of a position that was stored as a bare sequence. */
     public static final int UNKNOWN_LOG = -1;
 
     /** The time of a position that was not reached by reading the command before it. */

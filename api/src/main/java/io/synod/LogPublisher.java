@@ -14,13 +14,17 @@ import org.agrona.DirectBuffer;
 import io.synod.failure.Reason;
 
 /**
- * Publishes a log to Flow subscribers. Each has a subscription and a thread, which makes all calls to it and polls only
- * for as many commands as it has requested. Rule numbers are those of the Reactive Streams specification.
+ * Publishes a log to Flow subscribers. Each subscriber has its own subscription and thread. That thread makes all calls
+ * to the subscriber, and polls only for as many commands as it has requested. Rule numbers refer to the Reactive
+ * Streams specification.
  */
 record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements Flow.Publisher<Message<T>>
 {
     private static final int MAX_LIMIT = 256;
-    /** Cancelling must not block, so it cannot close the subscription. The thread notices it within this time. */
+    /**
+     * The timeout of a poll. Cancelling must not block, so it cannot close the subscription; the subscriber's thread
+     * notices the cancellation within this time.
+     */
     private static final Duration WAIT = Duration.ofMillis(200);
 
     LogPublisher

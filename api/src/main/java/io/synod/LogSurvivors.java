@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record LogSurvivors(LogInfo log, boolean hasMajority, List<Replica> replicas)
 {
-    /** Instead of a sequence, if a replica's files were not read. */
+    /** Used in place of a sequence if a replica's files were not read. */
     public static final long UNKNOWN = -1;
 
     /** The condition of a replica. Later releases may add constants. */

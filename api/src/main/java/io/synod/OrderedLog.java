@@ -33,7 +33,7 @@ public interface OrderedLog extends AutoCloseable
     /** The maximum number of commands in one {@link #appendAll}: 8,000. */
     int MAX_ATOMIC_COMMANDS = 8000;
 
-    /** The bytes that each command adds to its length, toward the size limit of {@link #appendAll}: 32. */
+    /** The overhead in bytes that each command adds toward the size limit of {@link #appendAll}: 32. */
     int ATOMIC_COMMAND_OVERHEAD = 32;
 
     /**
@@ -569,8 +569,8 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Has the client or node of this log close something before it closes its connections. All dependents begin to
-     * close together, and have a few seconds to finish. The default implementation does nothing.
+     * Registers a dependent, which this log's client or node closes before it closes its connections. All dependents
+     * begin to close together, and have a few seconds to finish. The default implementation does nothing.
      *
      * @return an action that cancels the registration; run it when the dependent has closed.
      */

@@ -41,7 +41,10 @@ public final class PositionException extends SynodException
             endSequence + ": the log was restored from a backup or created again", timeAfter(position));
     }
 
-    /** Commands that replace lost ones have later times, so an earlier time means an unrelated history. */
+    /**
+     * Returns the exception for a log that has a different command before the position. Commands that replace lost ones
+     * have later times, so an earlier time means that the log has an unrelated history.
+     */
     static PositionException afterOtherCommand(final LogPosition position, final long actualTimeNs)
     {
         return new PositionException(position, "follows a command that is no longer in the log: the log was " +

@@ -86,7 +86,7 @@ public final class FieldWriter
         return this;
     }
 
-    /** The length comes first; -1 stands for null. */
+    /** Writes the array's length and then its bytes. The length -1 stands for null. */
     public FieldWriter writeBytes(final byte[] bytes)
     {
         writeInt(bytes == null ? -1 : bytes.length);

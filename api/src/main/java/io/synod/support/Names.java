@@ -10,19 +10,19 @@ public final class Names
     {
     }
 
-    /** Whether a text is 1 to 64 ASCII letters, digits, '.', '_' or '-', and starts with a letter or digit. */
+    /** Whether {@code text} has 1 to 64 ASCII letters, digits, '.', '_' or '-', and starts with a letter or digit. */
     public static boolean isWord(final String text)
     {
         return text.indexOf('/') < 0 && isPath(text, MAX_WORD_LENGTH);
     }
 
-    /** Whether a text is words of any length with a '/' between them, as in the name of a log or topic. */
+    /** Whether {@code text} consists of words of any length separated by '/', like the name of a log or topic. */
     public static boolean isPath(final String text, final int maxLength)
     {
         return !text.isEmpty() && !text.endsWith("/") && isPathPrefix(text, maxLength);
     }
 
-    /** Whether some path starts with a text. */
+    /** Whether {@code text} is a prefix of a valid path. */
     public static boolean isPathPrefix(final String text, final int maxLength)
     {
         if (text.length() > maxLength)

@@ -2,8 +2,8 @@
 package io.synod.support;
 
 /**
- * How many records a listener takes per poll. Positions are saved and partitions move only between polls, so a slow
- * handler gets fewer.
+ * Adapts the number of records that a listener requests per poll. Positions are saved and partitions move only between
+ * polls, so a slow handler gets fewer records per poll.
  */
 public final class PollLimit
 {
@@ -14,7 +14,7 @@ public final class PollLimit
     {
     }
 
-    /** The limit after a poll that had this limit, delivered this many records, and took this long. */
+    /** Returns the next poll's limit, given the last poll's limit, number of records and duration. */
     public static int next(final int limit, final int delivered, final long durationNs)
     {
         return durationNs > SLOW_POLL_NS ? 1 : delivered == limit ? Math.min(2 * limit, MAX_LIMIT) : limit;

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The end of a listener or sink. The application gets a separate future, so that neither its callbacks nor a
- * cancellation can affect the threads that wait for the end. Thread-safe.
+ * Signals that a listener or sink has stopped. The application gets a separate future, so that neither its callbacks
+ * nor a cancellation can affect Synod's waiting threads. Thread-safe.
  */
 public final class Termination
 {
@@ -20,7 +20,7 @@ public final class Termination
         return completion;
     }
 
-    /** Records the end, and runs no application code. The failure is null for a normal end. */
+    /** Records the stop, without running application code. {@code failure} is null for a normal stop. */
     public void onStopped(final Throwable failure)
     {
         stopped.complete(failure);
@@ -31,20 +31,20 @@ public final class Termination
         return stopped.isDone();
     }
 
-    /** Waits for the end, and returns its failure; null if there was none. */
+    /** Waits for the stop, and returns the failure that caused it; null if there was none. */
     public Throwable join()
     {
         return stopped.join();
     }
 
-    /** Waits for the end, ignoring interrupts. Returns false if the timeout expired first. */
+    /** Waits for the stop, ignoring interrupts. Returns false if the timeout expired first. */
     public boolean await(final long timeoutNs)
     {
         stopped.copy().completeOnTimeout(null, timeoutNs, TimeUnit.NANOSECONDS).join();
         return isStopped();
     }
 
-    /** Waits for the end, and then completes the application's future. */
+    /** Waits for the stop, and then completes the application's future. */
     public void complete()
     {
         if (join() == null)

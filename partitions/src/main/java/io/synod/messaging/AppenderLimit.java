@@ -27,7 +27,10 @@ final class AppenderLimit extends ShareLimit
         this.outboxBytes = outboxBytes;
     }
 
-    /** The heap limit here is what the node's budget has left after all states, including this outbox. */
+    /**
+     * Whether the outbox has reached its maximum size, or the heap that is left in the node's budget after all states,
+     * including this outbox.
+     */
     boolean isFull()
     {
         return outboxBytes.getAsLong() >= Math.min(AtomicAppender.MAX_UNDELIVERED, share().ownLimit());
@@ -82,7 +85,7 @@ final class AppenderLimit extends ShareLimit
     @Override
     public String alarm()
     {
-        // The courier names the target that the outbox waits for.
+        // The courier raises the alarm, because it knows which target the outbox is waiting for.
         return null;
     }
 }

@@ -33,7 +33,7 @@ final class AppenderLink
         this.log = log;
     }
 
-    /** Repeats a request once if a drop or a restore has kept it from being sent. */
+    /** Sends a request, and retries it once if a drop or a restore prevented it from being sent. */
     <T> CompletableFuture<T> send(final Function<OrderedLog, CompletableFuture<T>> request)
     {
         final OrderedLog known = log;
@@ -69,7 +69,7 @@ final class AppenderLink
     static CompletableFuture<OrderedLog> openSame(
         final NamedLogs logs, final String name, final int id, final String otherwise)
     {
-        // The lookup comes second, so that it also notices a log that is replaced during this call.
+        // Look the log up after opening it, to also detect a log that is replaced during this call.
         final CompletableFuture<OrderedLog> opened =
             CompletableFuture.completedFuture(name).thenCompose(logs::logAsync);
         return opened.handle((found, thrown) -> name).thenCompose(logs::find).thenCompose(found ->

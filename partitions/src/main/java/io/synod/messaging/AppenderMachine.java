@@ -33,7 +33,7 @@ final class AppenderMachine implements MessagingMachine
     static final int OFFSET = 2;
     static final int ROOM = 3;
     static final int HELD_BACK = 4;
-    /** A command, and its reply. */
+    /** Used both as a command and as the reply to that command. */
     static final int FORBIDDEN = 5;
 
     static final int DONE = 1;
@@ -44,7 +44,7 @@ final class AppenderMachine implements MessagingMachine
     /** Offsets and targets are never removed, so their number is limited. */
     private static final int MAX_NAMES = 16_384;
     private static final int FORMAT = 1;
-    /** Approximates the heap that an offset takes, or a target with its empty queue. */
+    /** The approximate heap size of an offset, or of a target with its empty queue. */
     private static final int NAME_BYTES = 256;
 
     private final int logId;
@@ -113,7 +113,7 @@ final class AppenderMachine implements MessagingMachine
             return new FieldWriter().writeByte(INVALID)
                 .writeText("an appender can have " + MAX_NAMES + " offsets and as many targets: use another appender");
         }
-        // During a consistent cut, an offset must not pass the point at which its own log was cut.
+        // During a consistent cut, an offset must not advance beyond the point at which its log was cut.
         final String full = targets.stream().filter(target -> !outbox.hasRoom(target)).findFirst().orElse("");
         if (outbox.isPaused() || !full.isEmpty())
         {

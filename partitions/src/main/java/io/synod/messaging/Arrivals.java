@@ -25,7 +25,7 @@ final class Arrivals
     private final int targetId;
     private final OrderedLog sender;
     private final int senderId;
-    /** A query is in flight exactly while this is not empty. */
+    /** The waiting futures, by message number. A query is in flight if and only if this map is not empty. */
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
     /** The handle that has served the last query; null if that query has failed. */
     private volatile OrderedLog log;

@@ -51,7 +51,10 @@ import io.synod.messaging.codec.FieldReader;
  */
 public final class AtomicAppender
 {
-    /** The total of undelivered commands at which batches wait: 32 MiB, or less if the leader's heap is nearly full. */
+    /**
+     * The total size of undelivered commands above which batches wait: 32 MiB, or less if the leader's heap is nearly
+     * full.
+     */
     public static final int MAX_UNDELIVERED = 32 << 20;
 
     private final NamedLogs logs;

@@ -14,11 +14,11 @@ import io.synod.support.FieldWriter;
 /** The commands and offset changes of one {@link AtomicAppender#append}. It is not thread-safe. */
 public final class AtomicBatch
 {
-    /** The most bytes that the commands and names of a batch may have together: 512 KiB. */
+    /** The maximum total length of a batch's commands and names: 512 KiB. */
     public static final int MAX_LENGTH = MessageOutbox.MAX_MESSAGE_LENGTH;
 
     private static final int MAX_OFFSET_NAME_LENGTH = 255;
-    /** Covers the lengths and numbers that are stored with a command or an offset. */
+    /** The bytes allowed for the lengths and numbers that are stored with a command or an offset. */
     private static final int OVERHEAD = 24;
 
     @SuppressWarnings("ArrayRecordComponent")
@@ -32,7 +32,7 @@ public final class AtomicBatch
 
     final List<Append> appends = new ArrayList<>();
     final Map<String, Move> moves = new LinkedHashMap<>();
-    /** The expected sequences of the positions that were given without a log, by the name of their offset. */
+    /** The expected sequence of each position that was given as a bare sequence, by offset name. */
     final Map<String, Long> bareSequences = new LinkedHashMap<>();
     private long length;
 
@@ -115,7 +115,10 @@ public final class AtomicBatch
         return this;
     }
 
-    /** Makes a bare sequence match whatever is stored with it. An offset that was never moved is at sequence 1. */
+    /**
+     * Completes an expected position that was given as a bare sequence with the log id and time that are stored, so
+     * that only the sequence is compared. An offset that was never moved is at sequence 1.
+     */
     void expect(final String name, final StoredPosition stored)
     {
         if (Math.max(1, stored.sequence()) == bareSequences.get(name) && stored.sequence() >= 0)

@@ -18,15 +18,13 @@ import io.synod.MachineContext;
  */
 final class Courier
 {
-    /** The interval at which it checks for leadership, retries, and acknowledges deliveries in its own log. */
+    /** The interval at which the courier checks for leadership, retries, and acknowledges deliveries in its own log. */
     static final long TICK_MS = 25;
-    /**
-     * An acknowledgement is a command on all replicas, so small deliveries are acknowledged only after this many ticks.
-     */
+    /** All replicas must apply an acknowledgement, so small deliveries are acknowledged only after this many ticks. */
     private static final int TICKS_PER_REPORT = 8;
     /**
-     * Sending iterates over all links. Above this number, the background thread sends once for many commands, instead
-     * of the state machine's thread after each.
+     * Sending iterates over all links. With more links than this, the state machine's thread no longer sends after each
+     * command; the background thread sends once for many commands.
      */
     private static final int MAX_LINKS_AT_ONCE = 64;
     private static final long DISCARD_ALARM_MS = 60_000;
@@ -43,7 +41,7 @@ final class Courier
     private volatile boolean isClosed;
     private volatile String alarm;
     private long discards;
-    /** Describes the last discard for a while; otherwise null. */
+    /** A description of the last discarded messages, kept for a while for the alarm; otherwise null. */
     private volatile String discarded;
 
     Courier(final MachineContext context, final OutboxState outbox)

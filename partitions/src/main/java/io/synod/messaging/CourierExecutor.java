@@ -62,7 +62,7 @@ final class CourierExecutor implements Executor
         }
         catch (final RuntimeException | Error ex)
         {
-            // The caller may be a future that would swallow it. The executor reports what its tasks throw.
+            // A calling future would swallow the exception, so let the executor report it.
             context.executor().execute(() ->
             {
                 throw new IllegalStateException("the courier of log " + context.logName() + " has failed", ex);

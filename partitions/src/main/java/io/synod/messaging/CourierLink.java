@@ -18,22 +18,26 @@ import io.synod.failure.Reason;
 import io.synod.support.FieldWriter;
 
 /**
- * Sends one queue to its target, in batches. It first asks the target what it has received. That also keeps commands
- * out of a log whose state machine does not understand them. After any failure it starts over at the next tick.
+ * Sends one outbox queue to its target log, in batches. The link first asks the target what it has received. That query
+ * also keeps commands out of a log whose state machine does not understand them. After any failure, the link starts
+ * again at the next tick.
  * <p>
- * Couriers have all rights, so an appender's courier sends only to logs that the catalog lists as its targets. The
- * messages for a log that was dropped are discarded by acknowledging them, which every release applies alike.
+ * Couriers have all rights, so an appender's courier sends only to logs that the catalog lists as its targets. Messages
+ * for a dropped log are discarded by acknowledging them, which has the same effect in every release.
  */
 final class CourierLink
 {
     private static final int BATCH_LENGTH = 32 << 10;
-    /** The most batches in flight. It is small, so that batches grow under load. */
+    /** The maximum number of batches in flight. It is small, so that batches grow under load. */
     private static final int MAX_IN_FLIGHT = 2;
-    /** The commands of atomic appends travel one by one, so that each has its own sequence. */
+    /** The limit for the commands of atomic appends, which are sent singly so that each gets its own sequence. */
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
     private static final long LOOKUP_TICKS = 10_000 / Courier.TICK_MS;
-    /** Leaves an operator time to create a dropped target again, as 'synod topic repair' does. */
+    /**
+     * The delay before messages are discarded. It gives an operator time to recreate a dropped target, as 'synod topic
+     * repair' does.
+     */
     private static final long DISCARD_TICKS = 300_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
@@ -57,7 +61,7 @@ final class CourierLink
     private int failures;
     private int pauseTicks;
     private long stalledTicks;
-    /** The value of {@link #stalledTicks} when the catalog first lacked the target; 0 if it does not. */
+    /** The value of {@link #stalledTicks} when the target was first missing from the catalog; 0 if it is present. */
     private long missingSinceTicks;
     private String lastFailure;
     private boolean wasConnected;
@@ -93,8 +97,8 @@ final class CourierLink
     }
 
     /**
-     * Discards the messages if the catalog shows that the target was dropped or replaced. Failures of the target are no
-     * reason, because it must receive its messages when it recovers.
+     * Discards the messages if the catalog shows that the target was dropped or replaced. A target that has merely
+     * failed keeps its messages, because it must receive them when it recovers.
      */
     private void discardIfDropped()
     {
@@ -171,7 +175,7 @@ final class CourierLink
     {
         final byte[] query =
             Envelope.begin(Envelope.RECEIVED).writeInt(context.logId()).writeText(context.logName()).toBytes();
-        // Opening a log may start the client, which must not hold up a state machine.
+        // Opening a log may start the client, which must not block a state machine's thread.
         request(() -> CompletableFuture.completedFuture(queue.target)
             .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(this::checked)
             .thenCompose(log -> log.queryAsync(query, Consistency.LINEARIZABLE)

@@ -14,9 +14,10 @@ import io.synod.recovery.copy.Finding;
 import io.synod.recovery.copy.LogCopy;
 
 /**
- * The messages from one log to another, as their copies show them after a lost majority. Both copies agree up to some
- * number. The sender's later messages are <i>missed</i>, and the target's later ones are <i>orphans</i>. A link has
- * both only if the sender's copy ends with commands that were never decided.
+ * The messages from one log to another, according to the copies of both logs that survived the loss of a majority. The
+ * copies agree up to some message number. Later messages that only the sender has are <i>missed</i>, and later messages
+ * that only the target has are <i>orphans</i>. A link has both kinds only if the sender's copy ends with commands that
+ * were never decided.
  *
  * @hidden
  */

@@ -20,8 +20,9 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.recovery.copy.OfflineContext;
 
 /**
- * Finds the {@link MessageLink}s between copies of logs. It scans each receiver for its numbers, replays each sender
- * for its outbox and for the messages that a receiver lacks, and scans the receivers that are ahead once more.
+ * Finds the {@link MessageLink}s between copies of logs, in three passes. It scans each receiver for the numbers that
+ * it has received. It replays each sender, to find its outbox and the messages that a receiver lacks. Finally, it scans
+ * again each receiver that is ahead of its sender.
  *
  * @hidden
  */
@@ -29,7 +30,7 @@ import io.synod.recovery.copy.OfflineContext;
 @Internal
 public final class MessageLinks
 {
-    /** Approximates the heap that a kept message takes besides its bytes. */
+    /** The approximate heap overhead of a retained message. */
     private static final int OVERHEAD = 160;
 
     private final Map<Integer, LogCopy> byId = new TreeMap<>();
@@ -38,7 +39,7 @@ public final class MessageLinks
     private final Map<LogCopy, MessagingWrapper> hosts = new LinkedHashMap<>();
     private final List<MessageLink> links = new ArrayList<>();
 
-    /** Messages beyond this are reported as unreadable. */
+    /** The heap left for retained messages. Messages that do not fit are reported as unreadable. */
     private long heapLeft = Runtime.getRuntime().maxMemory() / 4;
 
     /** Replays the copies, and reports the senders whose state machine cannot be replayed. It appends nothing. */
@@ -72,7 +73,7 @@ public final class MessageLinks
         return Optional.ofNullable(hosts.get(copy)).map(MessagingWrapper::machine);
     }
 
-    /** Passes on each message that a copy has applied from a sender since its snapshot. */
+    /** Calls {@code messages} with each message from a sender that a copy has applied since its snapshot. */
     public static void forEachApplied(final LogCopy copy, final String sender, final Consumer<byte[]> messages)
     {
         ReplayedLog.scan(copy, new ReplayedLog.Listener()

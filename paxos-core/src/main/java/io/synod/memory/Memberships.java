@@ -51,7 +51,8 @@ public final class Memberships
     }
 
     /**
-     * Describes a membership of majorities, with first incarnations. Voters and learners are each a {@link MemberSet}.
+     * Describes a membership with majority quorums and first incarnations. {@code voters} and {@code learners} are
+     * {@link MemberSet}s.
      */
     public static DirectBuffer describe(final int epoch, final long voters, final long learners)
     {
@@ -59,7 +60,7 @@ public final class Memberships
             new Membership(epoch, voters, learners, Quorum.majority(MemberSet.size(voters))), digests());
     }
 
-    /** A group that begins with a membership of first incarnations, which can change. */
+    /** Returns a group whose membership can change. It starts with the members' first incarnations. */
     public static Group group(final Membership membership)
     {
         return new Group(describe(membership, digests()), Slot.NONE);

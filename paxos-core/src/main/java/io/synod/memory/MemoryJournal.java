@@ -49,8 +49,8 @@ public final class MemoryJournal implements Journal
     }
 
     /**
-     * Creates a journal with the first {@code recordLimit} records of another, as a crash would leave it. It has yet to
-     * be replayed, and passes each appended record to the listener.
+     * Creates a journal with the first {@code recordLimit} records of another journal, as a crash would leave it. The
+     * new journal has yet to be replayed, and passes each appended record to the listener.
      */
     public static MemoryJournal afterCrash(
         final MemoryJournal before, final int recordLimit, final Consumer<MemoryRecord> listener)
@@ -65,7 +65,7 @@ public final class MemoryJournal implements Journal
         return records;
     }
 
-    /** Limits the bytes that the journal may take. */
+    /** Limits the journal's size in bytes. */
     public void lengthLimit(final long newLengthLimit)
     {
         lengthLimit = newLengthLimit;

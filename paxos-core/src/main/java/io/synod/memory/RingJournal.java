@@ -19,7 +19,7 @@ public final class RingJournal implements Journal
 {
     private static final int HEADER_LENGTH = 64;
 
-    /** A record takes two cache lines. */
+    /** The number of longs per record, which is two cache lines. */
     private static final int WORDS = 16;
     private static final int SLOT = 0;
     private static final int BALLOT = 1;
@@ -48,10 +48,13 @@ public final class RingJournal implements Journal
     private long tailPosition;
     private long nextBody;
 
-    /** An empty journal that remembers this many slots, and this many bytes of bodies: each a power of two. */
+    /**
+     * Creates an empty journal that retains {@code capacity} slots and {@code bodyCapacity} bytes of bodies. Both must
+     * be powers of two.
+     */
     public RingJournal(final int capacity, final int bodyCapacity)
     {
-        // Promises and marks have numbers too. Double the capacity, so that they evict no entry.
+        // Promises and marks use record numbers too. Double the capacity, so that they evict no entry.
         final int records = 2 * capacity;
         this.mask = records - 1;
         this.bodyCapacity = bodyCapacity;

@@ -42,7 +42,7 @@ public interface Journal extends JournalRecords
         return maxLength;
     }
 
-    /** Whether this is one of many journals in a process. If so, its replica grows its tables on demand. */
+    /** Whether this is one of many journals in a process. If so, the replica allocates its tables on demand. */
     default boolean isSmall()
     {
         return false;

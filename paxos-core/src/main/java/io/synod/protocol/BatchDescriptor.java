@@ -46,7 +46,7 @@ public final class BatchDescriptor
     {
     }
 
-    /** The bytes that a command occupies in a batch, including its header and padding. */
+    /** The number of bytes that a command occupies in a batch, including its header and padding. */
     public static int alignedLength(final int length)
     {
         return BitUtil.align(HEADER_LENGTH + length, 8);

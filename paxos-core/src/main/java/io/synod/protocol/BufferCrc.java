@@ -18,7 +18,10 @@ public final class BufferCrc
     /** Off-heap ranges up to this length are copied, which is faster than looking up a view. */
     private static final int CHUNK_LENGTH = 2048;
 
-    /** Enough for frame headers, which is all that most instances see. A node has a dozen instances per log. */
+    /**
+     * The size of the copy buffer for short ranges. It suffices for frame headers, which is all that most instances
+     * see. It is small because a node has a dozen instances per log.
+     */
     private static final int SHORT_CHUNK_LENGTH = 256;
 
     /** The number of cached views of off-heap buffers, such as journal segments and Aeron term buffers. */

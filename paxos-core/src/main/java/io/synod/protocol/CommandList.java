@@ -12,7 +12,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 @Internal
 public final class CommandList
 {
-    /** The bytes before each command. */
+    /** The length of the header before each command. */
     public static final int HEAD_LENGTH = Integer.BYTES;
 
     private CommandList()
@@ -62,7 +62,7 @@ public final class CommandList
         return at == limit ? count : 0;
     }
 
-    /** The bytes that the commands of a valid list take in an entry. */
+    /** The number of bytes that the commands of a valid list occupy in an entry. */
     public static long batchLength(final DirectBuffer buffer, final int offset, final int length)
     {
         long total = 0;

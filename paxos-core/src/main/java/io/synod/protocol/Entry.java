@@ -66,7 +66,7 @@ public final class Entry
         return this;
     }
 
-    /** The sequence of its first command; if it has none, that of the next command in the log. At least 1. */
+    /** The sequence of the entry's first command, or of the log's next command if the entry has none. At least 1. */
     public long firstSequence()
     {
         return firstSequence;

@@ -125,7 +125,7 @@ public final class MembershipDescriptor
         buffer.putByte(offset + PLAN_OFFSET, (byte)1);
     }
 
-    /** Length of a member whose address has this many bytes. */
+    /** The length of a member's record, given the length of its address. */
     public static int memberLength(final int addressLength)
     {
         return BitUtil.align(ADDRESS_OFFSET + addressLength, 8);

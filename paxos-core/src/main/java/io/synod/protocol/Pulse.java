@@ -32,7 +32,7 @@ public final class Pulse
         return linkId;
     }
 
-    /** Sets the number of revocations so far. The logs of the latest ones must be added with {@link #revoke}. */
+    /** Sets the total number of revocations. Add the latest ones afterwards, with {@link #revoke}. */
     public Pulse revocations(final long count)
     {
         revocations = count;

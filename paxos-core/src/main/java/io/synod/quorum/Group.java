@@ -170,7 +170,9 @@ public final class Group
         return digests[memberId];
     }
 
-    /** The priority that an operator assigned to a member, or {@code otherwise}. 0 is the most preferred leader. */
+    /**
+     * The priority that an operator assigned to a member, or else {@code otherwise}. Priority 0 is preferred as leader.
+     */
     public int priority(final int memberId, final int otherwise)
     {
         final int at = MembershipDescriptor.find(description, memberId);

@@ -18,7 +18,7 @@ final class Candidate extends ReplicaPart
     private static final int RECOVERED_PER_STEP = 64;
 
     /**
-     * A campaign survives this many lost fetches of one slot from a reachable peer, for at most
+     * How many lost fetches of one slot from a reachable peer a campaign tolerates, within at most
      * {@code MAX_FETCH_TIMEOUTS} timeouts. One fetch may take longer than a timeout, and a new campaign would have to
      * fetch all bodies again.
      */
@@ -102,7 +102,7 @@ final class Candidate extends ReplicaPart
         campaign.onPromise(from, part, step.nowNs());
     }
 
-    /** A former leader's response to a fetch may be queued behind more of its accepts. */
+    /** Extends the fetch timeout, because a former leader's response may be queued behind more of its accepts. */
     void onAnyAccept(final int from)
     {
         fetchTimer.onAccept(from, step.nowNs());
@@ -118,7 +118,7 @@ final class Candidate extends ReplicaPart
             if (isRecovering && fetchTimer.onOther(from, entry.slot() - campaign.nextSlot(), step.nowNs()) &&
                 missedSlot != campaign.nextSlot())
             {
-                // The fill of the next slot was lost: fetch it again at once, but only once for each slot.
+                // The fetched entry for the next slot was lost. Fetch it again at once, but only once per slot.
                 missedSlot = campaign.nextSlot();
                 fetchLimit = campaign.nextSlot();
             }

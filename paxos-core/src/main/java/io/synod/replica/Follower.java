@@ -63,7 +63,10 @@ final class Follower extends ReplicaPart
         }
     }
 
-    /** A peer's fetch response may be queued behind more of its accepts, even if their ballot is outdated. */
+    /**
+     * Extends the fetch timeout, because a peer's response may be queued behind more of its accepts, even if their
+     * ballot is outdated.
+     */
     void onAnyAccept(final int from)
     {
         catchUp.onAccept(from, step.nowNs());
@@ -97,7 +100,10 @@ final class Follower extends ReplicaPart
         log.learnFrom(ballot, Math.max(leaderDecided, decidedByHeartbeat(ballot)));
     }
 
-    /** Heartbeats overtake accepts on a busy link, unless the leader's release is too old to measure round trips. */
+    /**
+     * Returns the {@code decidedThrough} in the leader's last heartbeat, which may overtake its accepts on a busy link.
+     * It is not used if the leader's release is too old to measure round trips.
+     */
     private long decidedByHeartbeat(final long ballot)
     {
         final int leader = Ballot.memberId(ballot);
@@ -228,7 +234,7 @@ final class Follower extends ReplicaPart
         catchUp.abandon(log.decidedThrough(), step.nowNs());
     }
 
-    /** Whether this member has a hole that another one could fill. */
+    /** Whether this member lacks decided slots that the leader's stream will not deliver, and that a peer can send. */
     boolean hasFillableHole()
     {
         return log.hasHole() && links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;

@@ -111,7 +111,10 @@ final class Heartbeats extends ReplicaPart
         return restNs;
     }
 
-    /** Stamps the heartbeat, and returns whether the peer needs it. A former member gets it only while it is heard. */
+    /**
+     * Adds the serials to the heartbeat, and returns whether the peer needs it. A former member gets heartbeats only
+     * while it is heard.
+     */
     private boolean isNeededBy(final int peer)
     {
         return standing.stamp(peer, heartbeat) &&
@@ -181,7 +184,10 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
-    /** Announces only the previous duty cycle's decisions, so that a new command's accept can carry them instead. */
+    /**
+     * Schedules heartbeats for the peers that have not been sent the latest decisions. Only decisions of the previous
+     * duty cycle count, so that the accept of a new command can carry them instead.
+     */
     private void addUnsent()
     {
         final long others = group.peersOf(memberId) & ~due;
@@ -240,9 +246,9 @@ final class Heartbeats extends ReplicaPart
     }
 
     /**
-     * A removed peer stops permanently once enough voters report that they know of its removal ({@link
-     * RemovalShutdown}). So this member reports it only once it is durable. Otherwise a crash could make it forget, and
-     * need that peer's vote again.
+     * Fills in the heartbeat's log position. A removed peer stops permanently once enough voters report that they know
+     * of its removal ({@link RemovalShutdown}). So this member reports the removal only once it is durable. Otherwise
+     * it could forget the removal in a crash, and need that peer's vote again.
      */
     private void fillLog(final int peer)
     {

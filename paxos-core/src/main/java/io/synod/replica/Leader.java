@@ -149,7 +149,7 @@ final class Leader extends ReplicaPart
         final long first = proposer.lookUp(sessionId, firstRequestId);
         if (first != 0)
         {
-            // The chain has all of these requests or none, but may remember only the last ones.
+            // The chain has all of these requests or none, but the session table may retain only the last ones.
             final long last = proposer.lookUp(sessionId, firstRequestId + CommandList.count(list, offset, length) - 1);
             return last == 0 ? Proposal.REQUEST_GAP : last;
         }
@@ -240,7 +240,10 @@ final class Leader extends ReplicaPart
             pipeline.nextSlot(), nextSequence, name, offset, length, step.timeNs()));
     }
 
-    /** Proposes a new membership. Nothing else is proposed until it is decided, because it decides the later slots. */
+    /**
+     * Proposes a new membership. Nothing else is proposed until it is decided, because its quorums apply to later
+     * slots.
+     */
     long changeMembership(final DirectBuffer description)
     {
         final long refusal = pipeline.hasDecidedOwn() ? refusal(0) : Proposal.WINDOW_FULL;

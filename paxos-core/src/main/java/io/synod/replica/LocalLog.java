@@ -40,7 +40,7 @@ final class LocalLog
     private final Journal journal;
     private final Group group;
     private final Entry held = new Entry();
-    /** The copy for a snapshot; null if none is in progress. */
+    /** The copy of the log's state for a snapshot; null if none is in progress. */
     private LogStateCopy copy;
 
     LocalLog(
@@ -92,8 +92,8 @@ final class LocalLog
     }
 
     /**
-     * Promises a ballot; the candidate gets the answer when the promise is durable. Returns false, with nothing
-     * promised, if the journal is full.
+     * Promises a ballot. The promise is sent to the candidate once it is durable. Returns false, with nothing promised,
+     * if the journal is full.
      */
     boolean promise(final long ballot, final long fromSlot)
     {
@@ -209,7 +209,7 @@ final class LocalLog
         return learner.decidedThrough() >= group.fromSlot();
     }
 
-    /** Sends the answers whose records are durable. */
+    /** Sends the responses whose records are durable. */
     int sendDurable()
     {
         return gate.flush(acceptor, learner.decidedThrough());
@@ -297,7 +297,10 @@ final class LocalLog
         }
     }
 
-    /** Holds the acknowledgement of a stored entry. A staged entry gets none before its chain is adopted. */
+    /**
+     * Delays the acknowledgement of a stored entry until the entry is durable. A staged entry is not acknowledged
+     * before its chain is adopted.
+     */
     private boolean deferAccepted(final long position, final long ballot)
     {
         if (countIfFull(position))

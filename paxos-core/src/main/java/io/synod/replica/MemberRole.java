@@ -110,7 +110,7 @@ final class MemberRole extends ReplicaPart
         }
     }
 
-    /** A peer has promised a higher ballot than one of this member's. */
+    /** Called when a peer rejects one of this member's ballots, because it has promised a higher one. */
     void onNack(final long ballot, final long promisedBallot)
     {
         candidate.noteBallot(promisedBallot);

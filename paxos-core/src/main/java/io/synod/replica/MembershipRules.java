@@ -17,8 +17,8 @@ import io.synod.role.Pipeline;
 record MembershipRules(ReplicaConfig config, Group group, Step step, Links links)
 {
     /**
-     * Returns 0 if a well-formed {@link io.synod.protocol.MembershipDescriptor} may be proposed, else a code of
-     * {@link Proposal}. If {@code isDemotionFinal}, a voter that becomes a learner counts as gone.
+     * Returns 0 if a well-formed {@link io.synod.protocol.MembershipDescriptor} may be proposed, and otherwise a
+     * {@link Proposal} code. If {@code isDemotionFinal} is true, a voter that becomes a learner counts as removed.
      */
     long judge(final DirectBuffer description, final Pipeline pipeline, final boolean isDemotionFinal)
     {
@@ -49,7 +49,7 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
 
     /**
      * Whether the change removes a member that could still inform a lagging voter of the previous change. That voter
-     * knows only older members. If all of them leave, it has no member to ask, and its vote is lost.
+     * knows only the earlier members. If all of them leave, it has no member to ask, and its vote is lost.
      */
     private boolean isLeftBehind(final Membership next, final long[] digests, final boolean isDemotionFinal)
     {

@@ -24,7 +24,7 @@ final class PeerStreams extends ReplicaPart
         super(replica);
     }
 
-    /** Begins the stream to each peer at a slot. */
+    /** Starts the stream to each peer at {@code fromSlot}. */
     void start(final long fromSlot)
     {
         if (isMembershipNew())
@@ -67,7 +67,7 @@ final class PeerStreams extends ReplicaPart
         return sent;
     }
 
-    /** Whether all peers that are heard have acknowledged their streams. */
+    /** Whether all reachable peers have acknowledged everything in their streams. */
     boolean isDrained(final Pipeline pipeline)
     {
         final long heard = links.heard(step.nowNs());

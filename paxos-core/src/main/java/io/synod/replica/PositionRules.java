@@ -11,9 +11,9 @@ import io.synod.session.Claimant;
 import io.synod.session.SavedPositions;
 
 /**
- * Decides which entries a leader proposes for named subscriptions, and for whom. Only the leader checks ownership:
- * members apply every entry, so members of earlier releases, which ignore owners, keep the same positions. The check
- * reads the decided table, and therefore waits while an undecided entry may change an owner.
+ * Decides which entries a leader proposes for named subscriptions, and which clients may request them. Only the leader
+ * checks ownership. Members apply every entry, so members of earlier releases, which ignore owners, keep the same
+ * positions. The check reads the decided table, and therefore waits while an undecided entry may change an owner.
  */
 final class PositionRules
 {

@@ -106,8 +106,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Data has arrived from a peer, if only part of a message. That counts as a sign of life, so that a peer is not
-     * considered down because its heartbeats are queued behind its entries. Does not end the open batch.
+     * Called when data arrives from a peer, even part of a message. It shows that the peer is alive, so that the peer
+     * is not considered down while its heartbeats are queued behind its entries. Does not close the open batch.
      */
     public void onTraffic(final int from)
     {
@@ -205,8 +205,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * As {@link #openSession(long)}, for a producer. A rejection of the claim rests on undecided entries: it holds only
-     * once a later entry of the same ballot is decided.
+     * Like {@link #openSession(long)}, for a producer. A rejection of the claim may depend on undecided entries, so it
+     * is final only once a later entry of the same ballot is decided.
      */
     public long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
     {
@@ -269,8 +269,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Appends an entry without commands, so that replicated time moves on while no client appends anything. Returns its
-     * slot, or a code of {@link Proposal}.
+     * Appends an entry without commands, so that replicated time advances while no client appends anything. Returns its
+     * slot, or a {@link Proposal} code.
      */
     public long tick()
     {

@@ -32,8 +32,8 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * The state that {@link #start} began to copy. Its slot is durably known to be decided here. Returns null until the
-     * copy is complete, and after it was taken.
+     * Returns the state that {@link #start} began to copy, once. By then, the journal durably records its slot as
+     * decided. Returns null before the copy is complete, and on later calls.
      */
     public LogState take()
     {

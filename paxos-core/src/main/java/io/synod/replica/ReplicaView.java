@@ -55,7 +55,7 @@ public final class ReplicaView extends ReplicaPart
         return log.hasHole();
     }
 
-    /** The ballot that this member leads, or led last; {@code Ballot.NONE} if it has not led since its start. */
+    /** The ballot at which this member leads, or last led; {@code Ballot.NONE} if it has not led since startup. */
     public long ledBallot()
     {
         return leader.ballot();
@@ -137,13 +137,13 @@ public final class ReplicaView extends ReplicaPart
         return group;
     }
 
-    /** Whether a heartbeat of a peer came within the leader timeout. */
+    /** Whether a heartbeat from the peer arrived within the leader timeout. */
     public boolean isHeard(final int peer)
     {
         return links.isHeard(peer, step.nowNs());
     }
 
-    /** How long ago the last heartbeat of a peer came; very long if none came since the start. */
+    /** The time since the peer's last heartbeat; very long if there has been none since startup. */
     public long silenceNs(final int peer)
     {
         return links.silenceNs(peer, step.nowNs());
@@ -161,25 +161,28 @@ public final class ReplicaView extends ReplicaPart
         return leader.preference.priorityOf(peer);
     }
 
-    /** The {@link io.synod.protocol.MemberSet} that a peer hears, by its last heartbeat. */
+    /** The {@link io.synod.protocol.MemberSet} that a peer hears, according to its last heartbeat. */
     public long heardBy(final int peer)
     {
         return links.heardBy(peer);
     }
 
-    /** The ballot of the leader that a peer follows, by its last heartbeat; {@code Ballot.NONE} if there is none. */
+    /**
+     * The ballot of the leader that a peer follows, according to its last heartbeat; {@code Ballot.NONE} if there is
+     * none.
+     */
     public long leaderBallotOf(final int peer)
     {
         return links.leaderBallot(peer);
     }
 
-    /** The last slot of a peer's chain, by its last heartbeat. */
+    /** The last slot of a peer's chain, according to its last heartbeat. */
     public long acceptedThroughOf(final int peer)
     {
         return links.acceptedThrough(peer);
     }
 
-    /** The last slot up to which a peer holds all decided entries, by its last heartbeat. */
+    /** The last slot up to which a peer has all decided entries, according to its last heartbeat. */
     public long decidedThroughOf(final int peer)
     {
         return links.decidedThrough(peer);

@@ -36,7 +36,7 @@ public final class Campaign
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** Parts that reach further ahead than this are ignored, because 16 million headers need a gigabyte of memory. */
+    /** Promise parts that extend over more slots are ignored, because 16 million headers need a gigabyte of memory. */
     private static final int MAX_RECOVERED_SLOTS = 1 << 24;
 
     private final Group group;

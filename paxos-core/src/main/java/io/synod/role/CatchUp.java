@@ -20,7 +20,7 @@ public final class CatchUp
     private final LinkTimes times;
     private final FetchTimer timer;
     private long requestLimit = Slot.NONE;
-    /** Where the last fetch ends, also after a missed slot has reset {@link #requestLimit}. */
+    /** The slot limit of the last fetch. Unlike {@link #requestLimit}, it is not reset by a missed slot. */
     private long responseLimit = Slot.NONE;
     private long missedSlot = -1;
     private long behindSinceNs = NEVER;
@@ -158,7 +158,10 @@ public final class CatchUp
         return 1;
     }
 
-    /** Fetches more slots from a distant peer, but only slots that it has decided and that the local chain lacks. */
+    /**
+     * Returns the slot limit of a fetch. A distant peer is asked for more slots at once, but only for slots that it has
+     * decided and that the local chain lacks.
+     */
     private long slotLimit(final int peer, final long fromSlot, final long chainFrom)
     {
         final long limit =

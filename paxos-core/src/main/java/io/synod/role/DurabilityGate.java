@@ -105,7 +105,10 @@ public final class DurabilityGate
         retainedPosition = position;
     }
 
-    /** With the old ring in both halves, each element is at its index under the new mask. */
+    /**
+     * Returns a ring of twice the size. Copying the old ring into both halves puts each element at its index under the
+     * new mask.
+     */
     private static long[] doubled(final long[] ring)
     {
         final long[] longer = Arrays.copyOf(ring, 2 * ring.length);

@@ -19,7 +19,7 @@ public final class EarlyEntries
     /** The approximate heap size of an entry without its body. */
     private static final int OVERHEAD = 192;
 
-    /** By slot; null while there are none. */
+    /** The entries by slot; null while there are none. */
     private Long2ObjectHashMap<Entry> entries;
     /** No entry has a lower slot. */
     private long lowestSlot;
@@ -43,7 +43,9 @@ public final class EarlyEntries
         bytes += OVERHEAD + body.length;
     }
 
-    /** Removes the entries up to a slot, and returns the one of that slot; null if it is not here. */
+    /**
+     * Removes the entries up to and including {@code slot}, and returns that slot's entry; null if it was not buffered.
+     */
     public Entry take(final long slot)
     {
         Entry taken = null;

@@ -300,7 +300,10 @@ public final class Elector
             withRoom & links.quorumConnected() : MemberSet.EMPTY;
     }
 
-    /** Whether this member's journal is full and another voter could lead. A full leader cannot take commands. */
+    /**
+     * Whether this member's journal is full and another voter could lead. A leader with a full journal cannot accept
+     * commands.
+     */
     private boolean leavesItToOthers(final long nowNs)
     {
         return room.isFull() && successors(nowNs) != MemberSet.EMPTY;

@@ -12,7 +12,7 @@ public final class FetchTimer
     /** Accepts may keep arriving indefinitely, so they extend the wait to at most this many timeouts. */
     private static final int MAX_TIMEOUTS_BEHIND_ACCEPTS = 8;
 
-    /** One for the request and its response, and two in which the transport can notice and repair a loss. */
+    /** One round trip for the request and its response, and two for the transport to detect and repair a loss. */
     private static final int ROUND_TRIPS_TO_RESPOND = 3;
 
     private final LinkTimes times;
@@ -32,8 +32,7 @@ public final class FetchTimer
     }
 
     /**
-     * Called when a fetch is sent to one of a {@link MemberSet} of peers. The timeout doubles after each full round of
-     * them.
+     * Called when a fetch is sent to one of {@code peers}. The timeout doubles each time all of them have been tried.
      */
     public void onAsked(final int to, final long peers, final boolean isRepeated, final long nowNs)
     {

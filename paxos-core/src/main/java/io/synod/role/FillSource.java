@@ -23,7 +23,7 @@ public final class FillSource
     private final int maxSlots;
     private final long[] nextSlots = new long[Ballot.MAX_MEMBER_ID + 1];
     private final long[] slotLimits = new long[Ballot.MAX_MEMBER_ID + 1];
-    /** For each peer, the longest entry sent since its last fetch; short ones count as 1. */
+    /** For each peer, the length of the longest entry sent since its last fetch. Short entries count as 1. */
     private final int[] sentLengths = new int[Ballot.MAX_MEMBER_ID + 1];
     private final Entry scratch = new Entry();
     private long waiting;
@@ -83,9 +83,7 @@ public final class FillSource
         return peerDecidedThrough + 1 < slotLimits[peer] ? sentLengths[peer] : 0;
     }
 
-    /**
-     * Returns the peers that need a heartbeat now. It announces a long entry, so that their fetch does not time out.
-     */
+    /** Returns the peers that need a heartbeat now, to announce a long entry so that their fetch does not time out. */
     public long takeUninformed()
     {
         final long peers = uninformed;

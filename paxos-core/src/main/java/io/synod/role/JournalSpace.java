@@ -12,7 +12,10 @@ import io.synod.port.Journal;
 @Internal
 public final class JournalSpace
 {
-    /** Shorter than a client's leader timeout, because a waiting command blocks the messages queued behind it. */
+    /**
+     * How long space must be lacking before the journal counts as full. It is shorter than a client's leader timeout,
+     * because a waiting command blocks the messages queued behind it.
+     */
     static final long LATE_NS = 400_000_000L;
 
     private static final long HAS_ROOM = Long.MAX_VALUE;

@@ -18,7 +18,7 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class LinkTimes
 {
-    /** This many bytes take less than a heartbeat interval on the slowest link that the design assumes. */
+    /** An entry up to this length takes less than a heartbeat interval on the slowest link that the design assumes. */
     public static final int SHORT_LENGTH = 4096;
 
     /** The time per byte on that link, at 1 Mbit/s. Slower links rely on backoff. */
@@ -31,7 +31,7 @@ public final class LinkTimes
     public static final int MAX_FETCH_FACTOR = 64;
 
     private static final long ROUND_TRIP_PER_FETCH_NS = 4_000_000L;
-    /** A longer sample must be the echo of a timestamp from before a reboot. */
+    /** Samples of more than this many leader timeouts are ignored: they must echo a timestamp from before a reboot. */
     private static final int MAX_SAMPLE_TIMEOUTS = 16;
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
 
@@ -44,7 +44,7 @@ public final class LinkTimes
     private final long[] periodFromNs = new long[LIMIT];
     private final long[] leastOfPeriodNs = new long[LIMIT];
     private final long[] roundTripsNs = new long[LIMIT];
-    /** The peers whose last heartbeat has no time of arrival yet. */
+    /** The peers whose last heartbeat has not been assigned an arrival time yet. */
     private long fresh;
 
     public LinkTimes(final Links links, final Timing timing)

@@ -84,7 +84,9 @@ public final class Links
         }
     }
 
-    /** Called when a pulse repeats a peer's last heartbeat. This is only a sign of life, and answers no read round. */
+    /**
+     * Called when a pulse repeats a peer's last heartbeat. It shows that the peer is alive, but answers no read round.
+     */
     void onRepeat(final int from, final long pulseNs)
     {
         heardNs[from] = Math.max(pulseNs, heardNs[from]);
@@ -170,7 +172,7 @@ public final class Links
         return nowNs - heardNs[peer] < leaderTimeoutNs && digests[peer] == group.digest(peer);
     }
 
-    /** The {@link MemberSet} of peers whose links would let them lead, by their last heartbeats. */
+    /** The {@link MemberSet} of peers whose links would let them lead, according to their last heartbeats. */
     public long quorumConnected()
     {
         return quorumConnected;
@@ -202,7 +204,7 @@ public final class Links
         return acceptedThroughs[peer];
     }
 
-    /** The {@link MemberSet} that a peer hears, by its last heartbeat. */
+    /** The {@link MemberSet} that a peer hears, according to its last heartbeat. */
     public long heardBy(final int peer)
     {
         return heardBy[peer];

@@ -53,15 +53,24 @@ public final class PeerCursor
     /** The number of probes since the last progress, and whether a gap may still arrive in response to the last one. */
     private int probes;
     private boolean isProbeOpen;
-    /** Much was in flight at the last timeout. If it was lost, more entries would only delay its retransmission. */
+    /**
+     * Whether much data was in flight at the last timeout. If that data was lost, sending more entries would only delay
+     * its retransmission.
+     */
     private boolean isInDoubt;
     /**
-     * The link was down. The peer may acknowledge slots that it had before, or has fetched, and still lack the rest.
+     * Whether the link was down. The peer may then acknowledge slots that it already had or has fetched, and still lack
+     * the rest.
      */
     private boolean wasDown;
-    /** The peer has sent reports of staged slots, so its response to a probe of a staged slot indicates no loss. */
+    /**
+     * Whether the peer has reported staged slots. If so, its response to a probe of a staged slot indicates no loss.
+     */
     private boolean isReporting;
-    /** The peer reported a gap at its expected slot. It may have truncated the values that its promise reported. */
+    /**
+     * Whether the peer reported a gap at its expected slot. It may have truncated the values that its promise reported,
+     * so their bodies must be sent.
+     */
     private boolean needsBodies;
     /** The longest entry sent since the peer was last up to date; 0 if all were short. */
     private int sendingLength;
@@ -90,7 +99,7 @@ public final class PeerCursor
         startStream(firstUndecided, nowNs);
     }
 
-    /** The peer has accepted the chain up to a slot. */
+    /** Called when the peer acknowledges the chain up to a slot. */
     public void onAccepted(final long acceptedThrough, final long nowNs)
     {
         ackedThrough = Math.max(ackedThrough, acceptedThrough);
@@ -292,7 +301,7 @@ public final class PeerCursor
         }
     }
 
-    /** Asks whether the peer has the entry that was read last. */
+    /** Sends a probe, which asks whether the peer has the entry that was last read from the journal. */
     private boolean probe(final Pipeline pipeline)
     {
         return outbox.sendReAccept(

@@ -15,7 +15,10 @@ import io.synod.protocol.PromisePart;
 @Internal
 public final class PromiseStream
 {
-    /** Bounds the time to produce a part: empty slots do not fill it, and a chain may start far above other entries. */
+    /**
+     * The maximum number of slots that one part covers. It bounds the time to produce a part, because empty slots add
+     * no headers, and a chain may start far above other entries.
+     */
     private static final int MAX_PART_SLOTS = 1 << 16;
 
     private final Journal journal;

@@ -170,7 +170,7 @@ public final class Proposer
         return chainSessions.producers();
     }
 
-    /** The time that the next entry gets at this reading of the clock. */
+    /** Returns the time that the next entry would get, given the current replicated time. */
     public long entryTimeNs(final long timeNs)
     {
         return Math.max(lastTimeNs, timeNs);

@@ -91,7 +91,7 @@ public final class Pulses
         }
     }
 
-    /** Passes new revocations to the host. Returns true if any of the peer's heartbeats may be stale. */
+    /** Passes new revocations to the owner. Returns true if any of the peer's heartbeats may be stale. */
     private boolean checkRenewal(final int from, final Pulse pulse)
     {
         if (pulse.linkId() != peersLinkIds[from] || revocations[from] < pulse.firstRevocation())
@@ -180,13 +180,13 @@ public final class Pulses
         return sent;
     }
 
-    /** Whether pulses of a node arrive. Only then do this node's pulses repeat its heartbeats to that node. */
+    /** Whether a node's pulses arrive. Only then do this node's pulses repeat its heartbeats to that node. */
     public boolean isHeard(final int peer)
     {
         return MemberSet.contains(heard, peer);
     }
 
-    /** Whether pulses of a node arrive, and repeat its heartbeats. */
+    /** Whether a node's pulses arrive, and count as repeats of its heartbeats. */
     public boolean isLinked(final int peer)
     {
         return MemberSet.contains(linked, peer);

@@ -19,7 +19,7 @@ public final class ReadRounds
     private final Links links;
     private final ReadLease lease;
     private final long retryNs;
-    /** A read that starts now waits for the round after this one. */
+    /** The current round. A read that starts now waits for the next one. */
     private long current;
     private long wanted;
     private long confirmed;
@@ -50,7 +50,7 @@ public final class ReadRounds
         return wanted;
     }
 
-    /** Whether a read waits for a round, or a round for its answers. */
+    /** Whether a read is waiting for a round, or a round is waiting for its responses. */
     public boolean isWaiting()
     {
         return answered < asked || confirmed < wanted;

@@ -76,7 +76,7 @@ final class StagedChain
         return from;
     }
 
-    /** Inclusive. */
+    /** The last staged slot. */
     long through()
     {
         return through;

@@ -18,7 +18,7 @@ public final class StandingLinks
     private final CampaignLimit campaigns;
     private final int logId;
     private final StandingLink[] links = new StandingLink[Ballot.MAX_MEMBER_ID + 1];
-    /** The peers that have a link. */
+    /** The peers for which a {@link StandingLink} exists. */
     private long known;
     private boolean isCampaigning;
 

@@ -2,15 +2,15 @@
 package io.synod.session;
 
 /**
- * A client's request for a session under a producer's name. It always names an epoch, so a request that was delayed
- * cannot fence a later one.
+ * A client's request for a session under a producer's name. It always specifies an epoch, so a delayed request cannot
+ * fence a later one.
  *
  * @param instance   as in {@link ProducerState}.
- * @param startAfter the last number if the log does not know the name.
+ * @param startAfter the last number, used if the log does not know the name.
  */
 public record ProducerClaim(String name, Mode mode, long epoch, long instance, long startAfter, long expiryNs)
 {
-    /** Whom a claim may replace, besides its own instance. The ordinals are sent in messages. */
+    /** Which producers a claim may replace, besides its own instance. The ordinals are sent in messages. */
     public enum Mode
     {
         /** A producer with a lower epoch. */
@@ -19,7 +19,7 @@ public record ProducerClaim(String name, Mode mode, long epoch, long instance, l
         /** A producer with a lower or equal epoch. */
         TAKE_OVER,
 
-        /** Nobody: the instance has had a session, and continues in a new one. */
+        /** No other producer: the instance has had a session, and continues in a new one. */
         RESUME
     }
 }

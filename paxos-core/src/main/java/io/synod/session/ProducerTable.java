@@ -15,16 +15,19 @@ import io.synod.protocol.Verify;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The producers of a log, as a part of its {@link SessionTable}. A producer is a name for a series of sessions, of
- * which at most one is open. The table changes only when such a session opens or closes, so commands cost nothing here.
- * Expiry uses replicated time, so it follows from the log too.
+ * The producers of a log, as part of its {@link SessionTable}. A producer is a name for a series of sessions, of which
+ * at most one is open. The table changes only when such a session opens or closes, so it adds no cost to commands.
+ * Expiry uses replicated time, so it too depends only on the log.
  */
 public final class ProducerTable
 {
     /** The maximum number of names that have not expired. */
     public static final int MAX_PRODUCERS = 10_000;
 
-    /** Precedes each producer in a snapshot: a zero, which no session has as its id, its session, and its time. */
+    /**
+     * The length of the header before each producer in a snapshot. The header consists of a zero, which is never a
+     * session id, the producer's session id, and its time.
+     */
     static final int HEAD_LENGTH = 3 * Long.BYTES;
 
     private static final long NO_SESSION = 0;
@@ -52,7 +55,7 @@ public final class ProducerTable
     /** Sorted by name, so that snapshots and digests are the same on all members. */
     private Row[] rows = {};
     private int size;
-    /** No name expires earlier. */
+    /** A lower bound for the time at which any name expires. */
     private long firstExpiryNs = Long.MAX_VALUE;
 
     /** The number of names. Expired names count until a new name is added, so it never returns to 0. */
@@ -161,7 +164,7 @@ public final class ProducerTable
         put(new Row(state, sessionId, timeNs));
     }
 
-    /** Adds the requests of a producer's session, which is at a place of the table, to the producer's numbers. */
+    /** Called when the session in bucket {@code place} closes. Adds its requests to its producer's numbers. */
     void onClosing(final SessionTable sessions, final int place, final long timeNs)
     {
         final Row row = bySession.remove(sessions.sessionIdAt(place));
@@ -231,7 +234,7 @@ public final class ProducerTable
         }
     }
 
-    /** The producers for a snapshot: for each one its {@link #HEAD_LENGTH head} and a {@link ProducerDescriptor}. */
+    /** Serializes the producers for a snapshot: a {@link #HEAD_LENGTH header} and a {@link ProducerDescriptor} each. */
     DirectBuffer copy()
     {
         final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
@@ -261,7 +264,7 @@ public final class ProducerTable
         }
     }
 
-    /** A hash of the table, without the sequences: members may remember different numbers of them. */
+    /** A hash of the table. It omits the recent sequences, because members may retain different numbers of them. */
     long digest()
     {
         long digest = 0;

@@ -17,7 +17,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 public final class SavedPositions
 {
-    /** An entry that would exceed this limit is ignored, on every member. */
+    /** The maximum number of names. Every member ignores an entry that would exceed it. */
     public static final int MAX_NAMES = 1024;
 
     /** Returned by {@link #find} for an unknown name. */
@@ -199,7 +199,7 @@ public final class SavedPositions
         return OwnerRecord.of(all[i].key(), owner);
     }
 
-    /** The least position that is not below a sequence; {@code Long.MAX_VALUE} if there is none. */
+    /** The lowest position at or above {@code sequence}; {@code Long.MAX_VALUE} if there is none. */
     public long leastFrom(final long sequence)
     {
         long least = Long.MAX_VALUE;
@@ -241,7 +241,7 @@ public final class SavedPositions
         return at + Long.BYTES + SubscriptionDescriptor.alignedLength(name.capacity());
     }
 
-    /** Replaces all positions by those of a copy. */
+    /** Replaces all positions with the contents of a {@link #copy}. */
     public void load(final DirectBuffer copy)
     {
         all = new Saved[0];

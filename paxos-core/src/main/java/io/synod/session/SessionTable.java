@@ -60,7 +60,7 @@ public final class SessionTable
         allocate(capacity);
     }
 
-    /** An empty table that grows with its sessions, and their rings with their requests. */
+    /** Creates an empty table that grows as sessions open. Each session's ring grows with its requests. */
     public static SessionTable growing(final int maxSessions, final int rememberedRequests)
     {
         return new SessionTable(
@@ -82,7 +82,7 @@ public final class SessionTable
         return openSessions;
     }
 
-    /** The names under which sessions continue each other. Read only. */
+    /** The named producers, each of which spans a series of sessions. Read-only. */
     public ProducerTable producers()
     {
         return producers;
@@ -159,8 +159,8 @@ public final class SessionTable
     }
 
     /**
-     * Adds a request that is in the log now. It must be the one after the session's last: any other would be a
-     * duplicate or a gap in the log.
+     * Records a request that is now in the log. It must directly follow the session's last request, or the log would
+     * contain a duplicate or a gap.
      */
     public void onCommand(final long sessionId, final long requestId, final long sequence, final long timeNs)
     {
@@ -222,8 +222,8 @@ public final class SessionTable
     }
 
     /**
-     * Begins a copy of the open sessions as they are now. It ends an earlier one. Its steps must run on the thread of
-     * this table.
+     * Starts a copy of the currently open sessions, and abandons any earlier copy. The copy's steps must run on this
+     * table's thread.
      */
     public SessionsCopy startCopy()
     {
@@ -237,7 +237,9 @@ public final class SessionTable
         copy = null;
     }
 
-    /** Replaces all sessions by those of a complete {@link SessionsCopy}, perhaps of another member. */
+    /**
+     * Replaces all sessions with the contents of a complete {@link SessionsCopy}, which may come from another member.
+     */
     public void load(final DirectBuffer from)
     {
         Arrays.fill(ids, FREE);

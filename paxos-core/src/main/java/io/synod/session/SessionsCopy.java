@@ -9,24 +9,27 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * A copy of the open sessions as they were when it was begun. It is made in small steps, so that nobody has to wait for
- * a large table, while the table goes on changing: a session that changes before its turn is copied first.
+ * A point-in-time copy of the open sessions. It is built in small steps, so that a large table does not stall the
+ * replica. The table may change meanwhile: a session that has not been copied yet is copied before it changes.
+ *
  * <pre>
  *    8 bytes each, little-endian, for each session:
  *    id | last request id | its time | number of sequences | sequences of the last requests, oldest first
  * </pre>
- * The upper half of the number of sequences is the lower half of the session's {@link SessionTable#ownerOf owner}. If
- * the owner's upper half is not 0, it comes before the oldest sequence and is counted as one, with the sign bit set.
- * Earlier releases take a negative sequence for one that is no longer kept.
  * <p>
- * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied at once. Releases before 0.2.0
- * reject such a snapshot as malformed, so they cannot lose the producers unnoticed.
+ * The upper 32 bits of the number of sequences contain the lower 32 bits of the session's
+ * {@link SessionTable#ownerOf owner}. If the owner's upper 32 bits are not 0, they are stored as an extra sequence
+ * before the oldest one, with the sign bit set. Earlier releases treat a negative sequence as one that is no longer
+ * retained.
+ * <p>
+ * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied in one step. Releases before 0.2.0
+ * reject such a snapshot as malformed, so they cannot silently lose the producers.
  */
 public final class SessionsCopy
 {
     private static final int HEAD_LENGTH = 4 * Long.BYTES;
 
-    /** Bound the duration of one step: the bytes copied and the buckets visited. */
+    /** These limit the duration of one step: the bytes that it copies and the buckets that it visits. */
     private static final int STEP_LENGTH = 64 << 10;
     private static final int STEP_PLACES = 1024;
 
