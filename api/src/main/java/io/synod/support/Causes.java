@@ -4,7 +4,10 @@ package io.synod.support;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/** Removes the wrappers that futures put around an exception. Both methods accept null. */
+import io.synod.failure.Reason;
+import io.synod.failure.SynodFailure;
+
+/** Looks through the wrappers that futures put around an exception. All methods accept null. */
 public final class Causes
 {
     private Causes()
@@ -22,5 +25,17 @@ public final class Causes
     {
         final boolean isWrapper = thrown instanceof ExecutionException || thrown instanceof CompletionException;
         return isWrapper && thrown.getCause() != null ? unwrapAll(thrown.getCause()) : thrown;
+    }
+
+    /** Returns the reason of a Synod failure, or {@link Reason#FAULTED} for any other exception. */
+    public static Reason reasonOf(final Throwable thrown)
+    {
+        return unwrapAll(thrown) instanceof SynodFailure failure ? failure.reason() : Reason.FAULTED;
+    }
+
+    /** Whether the exception is a Synod failure with this reason. */
+    public static boolean hasReason(final Throwable thrown, final Reason reason)
+    {
+        return unwrapAll(thrown) instanceof SynodFailure failure && failure.reason() == reason;
     }
 }

@@ -2,7 +2,7 @@
 /**
  * Small helpers that several modules share.
  * <p>
- * May import: annotation.
+ * May import: annotation, failure.
  */
 @Internal
 package io.synod.support;

@@ -16,6 +16,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.support.Names;
 
 /** The requests of applications to the catalog. Every command can be repeated safely. Thread-safe; never blocks. */
@@ -244,9 +245,7 @@ public final class CatalogClient
 
     private static boolean isLost(final Throwable thrown)
     {
-        return SynodException.failureOf(thrown)
-            .filter(failure -> failure.reason() == Reason.UNKNOWN_OUTCOME || failure.reason() == Reason.RESULT_LOST)
-            .isPresent();
+        return Causes.hasReason(thrown, Reason.UNKNOWN_OUTCOME) || Causes.hasReason(thrown, Reason.RESULT_LOST);
     }
 
     private static SynodException missing(final String name)

@@ -4,11 +4,11 @@ package io.synod.http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
 import com.sun.net.httpserver.HttpExchange;
+
+import io.synod.support.MessageDigests;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -37,15 +37,8 @@ record Page(String html, String policy)
     {
         final String start = '<' + element + '>';
         final String content = html.substring(html.indexOf(start) + start.length(), html.indexOf("</" + element));
-        try
-        {
-            return "'sha256-" + Base64.getEncoder().encodeToString(
-                MessageDigest.getInstance("SHA-256").digest(content.getBytes(UTF_8))) + '\'';
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
+        return "'sha256-" + Base64.getEncoder().encodeToString(
+            MessageDigests.sha256().digest(content.getBytes(UTF_8))) + '\'';
     }
 
     void send(final HttpExchange exchange) throws IOException

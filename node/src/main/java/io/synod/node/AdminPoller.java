@@ -16,7 +16,7 @@ import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 import io.synod.transport.aeron.MemberAddresses;
 
 /** The thread that polls an administrator's connection. */
@@ -48,7 +48,7 @@ sealed interface AdminPoller extends AutoCloseable
             }
             catch (final ExecutionException ex)
             {
-                final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+                final Reason reason = Causes.reasonOf(ex);
                 throw SynodException.unsafeToRetry(reason, ex.getCause().getMessage(), ex.getCause());
             }
             finally

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.options;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -158,16 +157,9 @@ public final class OptionValues
     /** The options that have a different value in another set, sorted by name. */
     public List<Change> changesTo(final OptionValues newer, final Collection<Option<?>> options)
     {
-        final List<Change> changes = new ArrayList<>();
-        for (final Option<?> option : options)
-        {
-            if (!textOf(option).equals(newer.textOf(option)))
-            {
-                changes.add(new Change(option, show(option), newer.show(option)));
-            }
-        }
-        changes.sort(Comparator.comparing(change -> change.option().name()));
-        return changes;
+        return options.stream().filter(option -> !textOf(option).equals(newer.textOf(option)))
+            .sorted(Comparator.comparing(Option::name))
+            .map(option -> new Change(option, show(option), newer.show(option))).toList();
     }
 
     private <T> String show(final Option<T> option)

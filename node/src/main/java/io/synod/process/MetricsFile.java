@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -161,9 +162,6 @@ public final class MetricsFile implements AutoCloseable
     @Override
     public void close()
     {
-        if (writer != null)
-        {
-            writer.close();
-        }
+        CloseHelper.close(writer);
     }
 }

@@ -124,13 +124,6 @@ final class MetricsWriter implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
-        try
-        {
-            thread.join(END_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.join(thread, END_TIMEOUT_MS);
     }
 }

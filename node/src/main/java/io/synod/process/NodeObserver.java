@@ -85,14 +85,7 @@ final class NodeObserver implements AutoCloseable
     {
         isClosed = true;
         LockSupport.unpark(thread);
-        try
-        {
-            thread.join(END_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.join(thread, END_TIMEOUT_MS);
     }
 
     private void run()

@@ -54,6 +54,7 @@ import io.synod.member.storage.SnapshotThreads;
 import io.synod.protocol.MemberSet;
 import io.synod.runtime.FaultStop;
 import io.synod.server.LogScope;
+import io.synod.transport.aeron.Daemon;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;
@@ -507,14 +508,7 @@ public final class NodeProcess implements AutoCloseable
     /** AgentRunner does not wait for a thread whose agent has already stopped, as after a fault. */
     private static boolean awaitEnd(final Thread thread)
     {
-        try
-        {
-            thread.join(AgentRunner.RETRY_CLOSE_TIMEOUT_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.join(thread, AgentRunner.RETRY_CLOSE_TIMEOUT_MS);
         return !thread.isAlive();
     }
 

@@ -2,8 +2,6 @@
 package io.synod.server;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.synod.Caller;
 import io.synod.session.Claimant;
+import io.synod.support.MessageDigests;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
@@ -147,15 +146,8 @@ public final class Sender
 
     private static long hashOfAll(final Party party)
     {
-        try
-        {
-            final byte[] digest = MessageDigest.getInstance("SHA-256").digest(party.toString().getBytes(US_ASCII));
-            return Math.max(1, ByteBuffer.wrap(digest).getInt() >>> 1);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("every JVM has SHA-256", ex);
-        }
+        final byte[] digest = MessageDigests.sha256().digest(party.toString().getBytes(US_ASCII));
+        return Math.max(1, ByteBuffer.wrap(digest).getInt() >>> 1);
     }
 
     /** Whether these credentials match a recorded owner; 0 matches all credentials. */

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.Consistency;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /**
  * Waits for an appender's commands to arrive in one target, with a single query for all batches in flight. It must be
@@ -66,8 +66,7 @@ final class Arrivals
     {
         final byte[] query = Envelope.begin(Envelope.ARRIVED).writeInt(senderId).writeLong(number).toBytes();
         // The client may hold a handle of the target from before a restore, which fails at its first use.
-        send(query).exceptionallyCompose(thrown -> SynodException.failureOf(thrown)
-            .filter(failure -> failure.reason() == Reason.CLUSTER_REPLACED).isPresent() ?
+        send(query).exceptionallyCompose(thrown -> Causes.hasReason(thrown, Reason.CLUSTER_REPLACED) ?
                 send(query) : CompletableFuture.failedFuture(thrown))
             .thenApply(Envelope::resultOf).whenComplete(this::onReply);
     }

@@ -16,23 +16,13 @@ import io.synod.StateLimit;
  * Lets only members deliver and acknowledge messages, and leaves all other requests to the state machine's own limit.
  * A message is never rejected for lack of heap, because its sender cannot take it back. The outbox counts in the node's
  * heap budget, and reduces what the state machine's own limit may use.
+ *
+ * @param inner null if the state machine has no limit.
  */
-final class MessagingLimit implements StateLimit
+record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<String> courierAlarm) implements StateLimit
 {
     static final String REFUSAL = "only members may deliver messages between logs, and only clients with the " +
         "right 'administer' may pause them";
-
-    /** Null if the state machine has no limit. */
-    private final StateLimit inner;
-    private final LongSupplier outboxBytes;
-    private final Supplier<String> courierAlarm;
-
-    MessagingLimit(final StateLimit inner, final LongSupplier outboxBytes, final Supplier<String> courierAlarm)
-    {
-        this.outboxBytes = outboxBytes;
-        this.inner = inner;
-        this.courierAlarm = courierAlarm;
-    }
 
     @Override
     public void onStart(final int memberId, final long heapBytes)

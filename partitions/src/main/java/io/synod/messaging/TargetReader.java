@@ -16,7 +16,7 @@ import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /**
  * Unwraps the commands of atomic appends for one subscription, and skips duplicates and commands that are out of order.
@@ -99,7 +99,7 @@ final class TargetReader implements CommandHandler
         }
         catch (final ExecutionException ex)
         {
-            throw new SynodException(SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED),
+            throw new SynodException(Causes.reasonOf(ex),
                 action + ex.getCause().getMessage(), ex.getCause());
         }
     }

@@ -14,6 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.DeadLetter;
 import io.synod.OrderedLog;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.topics.format.RecordFormat;
 
 /** Stores a dead letter in a topic: the original record, with its origin and the cause in added headers. */
@@ -57,7 +58,7 @@ final class DeadLetterRecords
         final byte[] command =
             new RecordFormat(original.key(), headers, original.timestampMs(), original.value()).encode();
         return log.appendAsync(command).exceptionallyCompose(thrown ->
-            detail == Detail.NONE || Futures.reasonOf(thrown) != Reason.TOO_LONG ?
+            detail == Detail.NONE || Causes.reasonOf(thrown) != Reason.TOO_LONG ?
             CompletableFuture.failedFuture(thrown) : append(log, original, letter, lessThan(detail)));
     }
 

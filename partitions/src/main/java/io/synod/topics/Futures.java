@@ -10,7 +10,6 @@ import java.util.concurrent.TimeoutException;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 import io.synod.support.Causes;
 
 /** Helpers that wait for the cluster's responses, and convert the failures. */
@@ -43,12 +42,7 @@ final class Futures
             return new SynodException(Reason.TIMED_OUT, "cannot " + action + ": no result within " + TIMEOUT_S +
                 " s. Check the cluster with 'synod doctor'", cause);
         }
-        return new SynodException(reasonOf(cause), "cannot " + action + ": " + cause.getMessage(), cause);
-    }
-
-    static Reason reasonOf(final Throwable thrown)
-    {
-        return SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(Reason.FAULTED);
+        return new SynodException(Causes.reasonOf(cause), "cannot " + action + ": " + cause.getMessage(), cause);
     }
 
     /** The results in order. Fails if any fails, but only after all have completed. */

@@ -164,7 +164,7 @@ final class GroupMember
         abandonLease();
         final boolean isLeaseOver =
             Causes.unwrapAll(thrown) instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE;
-        if (!isLeaseOver && !Futures.reasonOf(thrown).isTransient())
+        if (!isLeaseOver && !Causes.reasonOf(thrown).isTransient())
         {
             throw Futures.failure("consume " + topic + " in the group '" + keys.group() + "'", thrown);
         }
@@ -175,10 +175,7 @@ final class GroupMember
         final HeldLease ended = lease;
         lease = null;
         request = null;
-        if (ended != null)
-        {
-            ended.close();
-        }
+        CloseHelper.close(ended);
         readers.revoke(readers.assignments());
     }
 
@@ -401,7 +398,7 @@ final class GroupMember
     private void await(final CompletableFuture<Void> lastCommit)
     {
         final Throwable failure = lastCommit.orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS).handle((done, ex) -> ex).join();
-        if (failure != null && Futures.reasonOf(failure) != Reason.NO_SUCH_LOG)
+        if (failure != null && Causes.reasonOf(failure) != Reason.NO_SUCH_LOG)
         {
             System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " has closed " +
                 "without its last commit, so the group '" + keys.group() + "' may receive some records again: " +

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 import io.synod.CommandHandler;
@@ -22,6 +23,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.support.Causes;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 
@@ -184,7 +186,7 @@ final class PartitionFeed implements CommandHandler
         }
         catch (final CompletionException ex)
         {
-            if (!Futures.reasonOf(ex).isTransient())
+            if (!Causes.reasonOf(ex).isTransient())
             {
                 throw Futures.failure("find the end of partition " + assignment.partition() + " of " + topic, ex);
             }
@@ -233,9 +235,6 @@ final class PartitionFeed implements CommandHandler
     {
         final Subscription ended = subscription;
         subscription = null;
-        if (ended != null)
-        {
-            ended.close();
-        }
+        CloseHelper.close(ended);
     }
 }

@@ -118,7 +118,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     private CompletableFuture<LogInfo> explainLimit(final Throwable thrown)
     {
         final Throwable cause = Causes.unwrapAll(thrown);
-        return CompletableFuture.failedFuture(Futures.reasonOf(cause) != Reason.LIMIT_REACHED ? cause :
+        return CompletableFuture.failedFuture(Causes.reasonOf(cause) != Reason.LIMIT_REACHED ? cause :
             new SynodException(Reason.LIMIT_REACHED, cause.getMessage() + ". The topic '" + names.topic() + "' is " +
             "incomplete: try again then, or run 'synod topic drop " + names.topic() + "'", cause));
     }

@@ -14,6 +14,7 @@ import io.synod.ErrorPolicy;
 import io.synod.ListenerStatus;
 import io.synod.failure.Reason;
 import io.synod.node.AtExit;
+import io.synod.support.Causes;
 import io.synod.support.PollLimit;
 import io.synod.support.Termination;
 
@@ -152,7 +153,7 @@ public final class TopicListener implements AutoCloseable
     /** Stops all threads. The failing records are noted first, because a closed consumer has no partitions. */
     private void onEnd(final TopicConsumer consumer, final Throwable thrown)
     {
-        final boolean isClosed = !consumer.hasCallbackFailed() && Futures.reasonOf(thrown) == Reason.CLOSED;
+        final boolean isClosed = !consumer.hasCallbackFailed() && Causes.reasonOf(thrown) == Reason.CLOSED;
         try
         {
             if (!isClosed)

@@ -18,6 +18,7 @@ import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.support.Causes;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
@@ -257,7 +258,7 @@ public final class Topics
         return logs.find(listed.missing().get(0)).thenCompose(found -> new TopicAssembly(logs, listed.names()).list())
             .thenApply(parts -> Optional.of(parts).filter(TopicParts::hasGap)
             .map(each -> new TopicGap(each.names().topic(), each.missing())))
-            .exceptionallyCompose(ex -> Futures.reasonOf(ex) == Reason.NOT_PERMITTED ?
+            .exceptionallyCompose(ex -> Causes.reasonOf(ex) == Reason.NOT_PERMITTED ?
             CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(ex));
     }
 
@@ -330,7 +331,7 @@ public final class Topics
     private CompletableFuture<Void> dropAll(final List<LogInfo> all)
     {
         return CompletableFuture.allOf(all.stream().map(log -> logs.drop(log.name()).exceptionallyCompose(ex ->
-            Futures.reasonOf(ex) == Reason.NO_SUCH_LOG ?
+            Causes.reasonOf(ex) == Reason.NO_SUCH_LOG ?
                 CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex)))
             .toArray(CompletableFuture[]::new));
     }

@@ -16,6 +16,7 @@ import io.synod.Codec;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.support.Causes;
 
 /** Runs a {@link Transformer} as the handler of a listener. It returns when the outputs of a batch are committed. */
 final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
@@ -95,7 +96,7 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
         }
         catch (final ExecutionException ex)
         {
-            if (!Futures.reasonOf(ex).isTransient() && !(ex.getCause() instanceof RejectedExecutionException))
+            if (!Causes.reasonOf(ex).isTransient() && !(ex.getCause() instanceof RejectedExecutionException))
             {
                 throw stopFor(Futures.failure("append the outputs for the " + input, ex));
             }

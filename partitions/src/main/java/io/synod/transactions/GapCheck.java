@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 
 import io.synod.LogInfo;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Wire;
 
@@ -78,7 +79,7 @@ final class GapCheck
         final Predicate<Description> stillNamesIt)
     {
         return client.describe(client.link(named), isOver).thenApply(isRight::test)
-            .exceptionallyCompose(thrown -> PartitionLink.hasReason(thrown, Reason.NO_SUCH_LOG) ?
+            .exceptionallyCompose(thrown -> Causes.hasReason(thrown, Reason.NO_SUCH_LOG) ?
                 CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown))
             .thenCompose(isThere -> isThere ? CompletableFuture.completedFuture(false) :
                 client.describe(link, isOver).thenApply(stillNamesIt::test))

@@ -141,8 +141,8 @@ final class PartitionLink
         return (known != null ? CompletableFuture.completedFuture(known) : open()).thenCompose(request)
             .exceptionallyCompose(thrown ->
             {
-                final boolean isGone = hasReason(thrown, Reason.NO_SUCH_LOG);
-                final boolean isReplaced = hasReason(thrown, Reason.CLUSTER_REPLACED) || isGone && known != null;
+                final boolean isGone = Causes.hasReason(thrown, Reason.NO_SUCH_LOG);
+                final boolean isReplaced = Causes.hasReason(thrown, Reason.CLUSTER_REPLACED) || isGone && known != null;
                 if (isReplaced)
                 {
                     close(known);
@@ -164,7 +164,7 @@ final class PartitionLink
     private CompletableFuture<OrderedLog> open()
     {
         return CompletableFuture.completedFuture(name).thenCompose(client.logs::logAsync)
-            .exceptionallyCompose(thrown -> hasReason(thrown, Reason.NO_SUCH_LOG) ?
+            .exceptionallyCompose(thrown -> Causes.hasReason(thrown, Reason.NO_SUCH_LOG) ?
                 checkCatalog().thenCompose(created -> client.logs.logAsync(name)) :
                 CompletableFuture.failedFuture(thrown))
             .thenCompose(found -> checkCatalog().thenApply(checked -> keep(found)));
@@ -199,18 +199,13 @@ final class PartitionLink
         }
     }
 
-    static boolean hasReason(final Throwable thrown, final Reason reason)
-    {
-        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == reason).isPresent();
-    }
-
     /**
      * Returns whether the failure is a missing log that does not leave a gap. A restore may have undone the split that
      * created it, and another partition then has its keys.
      */
     static boolean isStale(final Throwable thrown)
     {
-        return hasReason(thrown, Reason.NO_SUCH_LOG) && !isGap(thrown);
+        return Causes.hasReason(thrown, Reason.NO_SUCH_LOG) && !isGap(thrown);
     }
 
     static boolean isGap(final Throwable thrown)

@@ -63,8 +63,8 @@ final class Snapshot extends Reads
         return client.patiently(part.link.queryUpgraded(query, this::isOver), tries, this::isOver)
             .handle((response, thrown) ->
             {
-                if (thrown != null && !PartitionLink.hasReason(thrown, Reason.NO_SUCH_LOG) &&
-                    !PartitionLink.hasReason(thrown, Reason.CLUSTER_REPLACED))
+                if (thrown != null && !Causes.hasReason(thrown, Reason.NO_SUCH_LOG) &&
+                    !Causes.hasReason(thrown, Reason.CLUSTER_REPLACED))
                 {
                     throw TransactionRun.aborted(thrown);
                 }

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Progress;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
@@ -52,7 +53,7 @@ final class SnapshotOpening
     {
         return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)
             .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) || PartitionLink.isStale(thrown) ||
-                PartitionLink.hasReason(thrown, Reason.CLUSTER_REPLACED) ?
+                Causes.hasReason(thrown, Reason.CLUSTER_REPLACED) ?
                 CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(thrown))
             .thenCompose(opened -> opened.isPresent() || isAbandoned.getAsBoolean() ?
                 CompletableFuture.completedFuture(opened) : client.environment.backOff(tries).thenApply(due -> null)));

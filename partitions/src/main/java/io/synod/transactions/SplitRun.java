@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
@@ -33,7 +34,7 @@ final class SplitRun
     CompletableFuture<Void> start()
     {
         StoreClient.forward(StoreClient.repeat(tries -> step().exceptionallyCompose(thrown ->
-                PartitionLink.isPassing(thrown) || PartitionLink.hasReason(thrown, Reason.LOG_EXISTS) ?
+                PartitionLink.isPassing(thrown) || Causes.hasReason(thrown, Reason.LOG_EXISTS) ?
                 CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown))
             .thenCompose(isDone -> isDone || result.isDone() ? CompletableFuture.completedFuture(true) :
                 client.environment.backOff(tries).thenApply(due -> null)))

@@ -69,7 +69,7 @@ public final class StoreGaps
         final StoreClient client = new StoreClient(logs, store, ClientEnvironment.real());
         return StoreSurvey.take(client, partitions, TimeUnit.NANOSECONDS.convert(timeout), true)
             .thenApply(survey -> survey.gaps().stream().map(GapException::getMessage).toList())
-            .exceptionally(thrown -> PartitionLink.hasReason(thrown, Reason.NOT_PERMITTED) ?
+            .exceptionally(thrown -> Causes.hasReason(thrown, Reason.NOT_PERMITTED) ?
                 GapCheck.ofFirst(store, partitions).map(GapException::getMessage).stream().toList() :
                 List.of("store " + store + " could not be checked for missing partitions (" +
                     Causes.unwrap(thrown).getMessage() + "): run 'synod partition list " + store + "'"));

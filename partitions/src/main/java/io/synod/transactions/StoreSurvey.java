@@ -70,13 +70,13 @@ final class StoreSurvey
             {
                 note(gap);
             }
-            else if (PartitionLink.hasReason(thrown, Reason.NO_SUCH_LOG))
+            else if (Causes.hasReason(thrown, Reason.NO_SUCH_LOG))
             {
                 // A split drops a target that it has not needed, which may be after the logs were listed.
                 remove(link);
             }
-            else if (!PartitionLink.isPassing(thrown) && !PartitionLink.hasReason(thrown, Reason.QUERY_FAILED) &&
-                !PartitionLink.hasReason(thrown, Reason.NO_STATE_MACHINE))
+            else if (!PartitionLink.isPassing(thrown) && !Causes.hasReason(thrown, Reason.QUERY_FAILED) &&
+                !Causes.hasReason(thrown, Reason.NO_STATE_MACHINE))
             {
                 return CompletableFuture.failedFuture(thrown);
             }

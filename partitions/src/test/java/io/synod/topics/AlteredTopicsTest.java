@@ -30,6 +30,7 @@ import io.synod.messaging.AtomicBatch;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
+import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TopicLogs;
@@ -265,7 +266,7 @@ class AlteredTopicsTest
     private static void assertFails(final Reason reason, final String text, final Executable call)
     {
         final Throwable thrown = assertThrows(Exception.class, call);
-        assertEquals(reason, Futures.reasonOf(thrown), thrown::toString);
+        assertEquals(reason, Causes.reasonOf(thrown), thrown::toString);
         assertTrue(thrown.getMessage().contains(text), thrown::toString);
     }
 }

@@ -24,6 +24,7 @@ import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -135,8 +136,8 @@ class NumberedProducerTest
             topics.increasePartitions("growing", 2).get();
             topic.allPartitions();
             assertEquals(Reason.PRODUCER_FENCED,
-                Futures.reasonOf(failureOf(zombie.send(1, record(1).withPartition(1)))));
-            assertEquals(Reason.PRODUCER_FENCED, Futures.reasonOf(failureOf(zombie.send(2, record(2)))));
+                Causes.reasonOf(failureOf(zombie.send(1, record(1).withPartition(1)))));
+            assertEquals(Reason.PRODUCER_FENCED, Causes.reasonOf(failureOf(zombie.send(2, record(2)))));
             send(current, LongStream.rangeClosed(21, 40));
         }
         assertTrue(topic.partitionLog(1).endSequence().get() > 1);

@@ -35,6 +35,7 @@ import io.synod.LogOptions;
 import io.synod.Start;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
+import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -220,7 +221,7 @@ class TopicListenerTest
         final TopicListener listener = listen(topic, ErrorPolicy.deadLetter(failed));
 
         final Throwable cause = assertThrows(ExecutionException.class, listener.completion()::get).getCause();
-        assertEquals(Reason.NO_SUCH_LOG, Futures.reasonOf(cause));
+        assertEquals(Reason.NO_SUCH_LOG, Causes.reasonOf(cause));
         assertTrue(cause.getMessage().contains("cannot send the dead letter of record 2"), cause::toString);
         assertEquals(2, statusOf(topic, 0).offset());
     }

@@ -536,7 +536,7 @@ class TopicsTest
     private static void assertFails(final Reason reason, final String text, final Executable call)
     {
         final Throwable thrown = Causes.unwrapAll(assertThrows(Exception.class, call));
-        assertEquals(reason, Futures.reasonOf(thrown), thrown::toString);
+        assertEquals(reason, Causes.reasonOf(thrown), thrown::toString);
         assertTrue(thrown.getMessage().contains(text), thrown::toString);
     }
 }

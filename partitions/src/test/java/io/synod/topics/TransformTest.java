@@ -26,6 +26,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
+import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -196,7 +197,7 @@ class TransformTest
         zombie.advance(batch).get();
         assertFalse(zombie.isDone(batch));
         assertEquals(Reason.NO_SUCH_LOG,
-            Futures.reasonOf(assertThrows(ExecutionException.class, zombie.advance(batch)::get)));
+            Causes.reasonOf(assertThrows(ExecutionException.class, zombie.advance(batch)::get)));
     }
 
     @Test
@@ -229,7 +230,7 @@ class TransformTest
         try (TopicListener listener = transform(GROUP.withErrorPolicy(ErrorPolicy.skip()), List::of))
         {
             assertEquals(Reason.REJECTED,
-                Futures.reasonOf(assertThrows(ExecutionException.class, listener.completion()::get)));
+                Causes.reasonOf(assertThrows(ExecutionException.class, listener.completion()::get)));
         }
         output = target;
         copyUntil("a");
@@ -271,7 +272,7 @@ class TransformTest
 
     private static Reason reasonOfStop(final TopicListener listener)
     {
-        return Futures.reasonOf(
+        return Causes.reasonOf(
             assertThrows(ExecutionException.class, () -> listener.completion().get(30, TimeUnit.SECONDS)));
     }
 }

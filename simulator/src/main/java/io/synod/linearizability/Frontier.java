@@ -46,12 +46,7 @@ final class Frontier<S>
 
     int size()
     {
-        int size = 0;
-        for (final List<Configuration<S>> configurations : byState.values())
-        {
-            size += configurations.size();
-        }
-        return size;
+        return byState.values().stream().mapToInt(List::size).sum();
     }
 
     /** Returns at most {@code maxSize} configurations, taken evenly from all states. */

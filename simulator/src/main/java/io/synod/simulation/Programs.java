@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -17,6 +16,7 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.simulator.ProgramLog;
 import io.synod.simulator.SimProcess;
+import io.synod.support.Causes;
 
 /** The programs of a run, and what they share. */
 final class Programs
@@ -52,8 +52,7 @@ final class Programs
     /** Wraps a program's exception. The source line is part of its identity, because a program may have many checks. */
     static Failure failureOf(final Throwable thrown)
     {
-        final Throwable reason =
-            thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        final Throwable reason = Causes.unwrap(thrown);
         return new Failure("a program has failed: " + reason.getClass().getSimpleName() + placeOf(reason),
             reason.getMessage() == null ? "" : ": " + reason.getMessage(), reason);
     }

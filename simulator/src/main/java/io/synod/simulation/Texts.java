@@ -3,6 +3,7 @@ package io.synod.simulation;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -33,12 +34,7 @@ final class Texts
         {
             return '"' + text + '"' + rest;
         }
-        final StringBuilder hex = new StringBuilder("[");
-        for (final byte b : bytes)
-        {
-            hex.append(hex.length() == 1 ? "" : " ").append(String.format("%02x", b));
-        }
-        return hex + "]" + rest;
+        return "[" + HexFormat.ofDelimiter(" ").formatHex(bytes) + "]" + rest;
     }
 
     static String ofAnswer(final ByteBuffer answer)

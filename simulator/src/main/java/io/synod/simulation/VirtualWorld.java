@@ -3,11 +3,11 @@ package io.synod.simulation;
 
 import java.util.Locale;
 import java.util.Random;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.synod.simulator.EventQueue;
+import io.synod.support.Causes;
 
 /** The virtual time, randomness and outcome of one run of a {@link LogsSimulation}. */
 final class VirtualWorld
@@ -120,7 +120,7 @@ final class VirtualWorld
     {
         if (failure == null)
         {
-            failure = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+            failure = Causes.unwrap(thrown);
             tell("the run fails: " + failure);
         }
     }

@@ -146,7 +146,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
             id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
         readiness = new NodeReadiness(whole, this);
         dueNs = 0;
-        later(0, this::tick);
+        node.after(0, this::tick);
     }
 
     @Override
@@ -197,14 +197,9 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         return agent.mayRemove(nodeId);
     }
 
-    private void later(final long delayNs, final Runnable action)
-    {
-        node.after(delayNs, action);
-    }
-
     private void tick()
     {
-        later(whole.random.between(TICK_NS / 2, TICK_NS), this::tick);
+        node.after(whole.random.between(TICK_NS / 2, TICK_NS), this::tick);
         final int ofLife = life;
         for (final CatalogReplica directory : directories.values())
         {
@@ -293,7 +288,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     void onDisk(final int logId, final Runnable change)
     {
         busy.add(logId);
-        later(whole.random.exponential(DISK_NS), () ->
+        node.after(whole.random.exponential(DISK_NS), () ->
         {
             change.run();
             busy.remove(logId);
@@ -305,7 +300,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     public void change(final int logId, final int epoch, final MemberOrder order)
     {
         whole.checker.onOrder(logId, epoch);
-        later(whole.random.exponential(DISK_NS), () ->
+        node.after(whole.random.exponential(DISK_NS), () ->
         {
             if (directories.containsKey(logId))
             {

@@ -58,7 +58,8 @@ public enum Scenario
         return switch (this)
         {
             case FAULTS -> SimRun.run(SimOptions.draw(seed), number -> true, lines);
-            case MEASURED -> SimRun.runMeasured(measuredOptions(seed), lines);
+            case MEASURED -> SimRun.run(
+                measuredOptions(seed), number -> true, lines, cluster -> cluster.network.measure());
             case WIDE_AREA -> WideAreaRun.run(seed, lines);
             case MANY_LOGS -> ManyLogsRun.run(seed, lines);
             case CATALOG -> CatalogRun.run(seed, lines);

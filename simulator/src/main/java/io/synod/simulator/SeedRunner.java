@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 import io.synod.annotation.Internal;
+import io.synod.transport.aeron.Daemon;
 
 /** Runs consecutive seeds on several threads, one thread per run, until a count or a deadline is reached. */
 @Internal
@@ -29,12 +29,6 @@ public final class SeedRunner
         this.seedLimit = fromSeed + seeds;
         this.deadlineNs = System.nanoTime() + maxTimeNs;
         this.threads = threads;
-    }
-
-    /** As {@link #run(List, BiConsumer)}, for {@link Scenario#FAULTS} alone. */
-    public SimTotals run(final Consumer<SimReport> listener)
-    {
-        return run(List.of(Scenario.FAULTS), (scenario, report) -> listener.accept(report));
     }
 
     /**
@@ -57,10 +51,7 @@ public final class SeedRunner
             workers.add(worker);
             worker.start();
         }
-        for (final Thread worker : workers)
-        {
-            join(worker);
-        }
+        workers.forEach(worker -> Daemon.join(worker, 0));
         if (death.get() != null)
         {
             throw new IllegalStateException("a run ended without a report", death.get());
@@ -98,17 +89,5 @@ public final class SeedRunner
             }
         }
         while (!isStopped.get() && System.nanoTime() - deadlineNs < 0);
-    }
-
-    private static void join(final Thread worker)
-    {
-        try
-        {
-            worker.join();
-        }
-        catch (final InterruptedException interrupted)
-        {
-            Thread.currentThread().interrupt();
-        }
     }
 }

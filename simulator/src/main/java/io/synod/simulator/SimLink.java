@@ -185,7 +185,7 @@ final class SimLink extends SimPart
     {
         isClientThere = false;
         requests.lose(random.between(0, requests.size()));
-        events.after(lingerNs(), () -> breakOff(0));
+        events.after(lingerNs(), this::breakOff);
     }
 
     boolean isClientThere()
@@ -262,7 +262,7 @@ final class SimLink extends SimPart
         {
             if (isCut && mine == cuts)
             {
-                breakOff(0);
+                breakOff();
             }
         });
     }
@@ -310,12 +310,12 @@ final class SimLink extends SimPart
         return "(" + requests.size() + ", " + answers.size() + ", " + commands.size() + (isConnected ? ")" : ") lost");
     }
 
-    private void breakOff(final int kept)
+    private void breakOff()
     {
         isConnected = false;
-        requests.lose(kept);
-        answers.lose(kept);
-        commands.lose(kept);
+        requests.lose(0);
+        answers.lose(0);
+        commands.lose(0);
         noticeLater();
     }
 

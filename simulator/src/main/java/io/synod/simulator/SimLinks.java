@@ -118,18 +118,12 @@ final class SimLinks implements MemberLinks
 
     void pollReplies(final ReplyAdapter adapter)
     {
-        for (int i = 0; i < memberIds.length; i++)
-        {
-            links.get(i).pollReplies(adapter);
-        }
+        links.forEach(link -> link.pollReplies(adapter));
     }
 
     void pollCommands(final CommandsAdapter adapter)
     {
-        for (int i = 0; i < memberIds.length; i++)
-        {
-            links.get(i).pollCommands(adapter);
-        }
+        links.forEach(link -> link.pollCommands(adapter));
     }
 
     /** Describes for a failure report which members are connected, and which are serving. */

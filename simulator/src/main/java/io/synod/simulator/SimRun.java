@@ -82,12 +82,6 @@ public final class SimRun
             cluster -> cluster.clients.add(new SimSeeker(cluster.clients, new SimRandom(seed, "seeker"))));
     }
 
-    /** Runs with members that measure their links. {@code lines} may be null. */
-    static SimReport runMeasured(final SimOptions options, final Consumer<String> lines)
-    {
-        return run(options, number -> true, lines, cluster -> cluster.network.measure());
-    }
-
     static SimReport run(
         final SimOptions options,
         final IntPredicate isKept,
@@ -102,17 +96,9 @@ public final class SimRun
             setUp.accept(simulation.cluster);
             simulation.run();
         }
-        catch (final Violation found)
-        {
-            failure = found.getMessage();
-        }
-        catch (final InvariantViolation found)
-        {
-            failure = "Verify: " + found.getMessage();
-        }
         catch (final RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError found)
         {
-            failure = "Exception: " + found + at(found);
+            failure = describe(found);
         }
         return simulation != null ? report(simulation.cluster, failure, simulation.isLeaderLate) :
             new SimReport(options.seed(), failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
@@ -126,23 +112,23 @@ public final class SimRun
             simulation.run();
             return null;
         }
-        catch (final Violation found)
-        {
-            return found.getMessage();
-        }
-        catch (final InvariantViolation found)
-        {
-            return "Verify: " + found.getMessage();
-        }
         catch (final RuntimeException | AssertionError found)
         {
-            return "Exception: " + found + at(found);
+            return describe(found);
         }
     }
 
-    private static String at(final Throwable found)
+    private static String describe(final Throwable found)
     {
-        return found.getStackTrace().length == 0 ? "" : " at " + found.getStackTrace()[0];
+        if (found instanceof Violation)
+        {
+            return found.getMessage();
+        }
+        if (found instanceof InvariantViolation)
+        {
+            return "Verify: " + found.getMessage();
+        }
+        return "Exception: " + found + (found.getStackTrace().length == 0 ? "" : " at " + found.getStackTrace()[0]);
     }
 
     private void run()

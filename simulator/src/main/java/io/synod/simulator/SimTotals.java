@@ -27,13 +27,8 @@ public final class SimTotals
 
     public void add(final Scenario scenario, final SimReport report)
     {
-        add(report);
         measuredRuns += scenario == Scenario.MEASURED ? 1 : 0;
         wideAreaRuns += scenario == Scenario.WIDE_AREA ? 1 : 0;
-    }
-
-    public void add(final SimReport report)
-    {
         seeds++;
         failures += report.isFailure() ? 1 : 0;
         virtualNs += report.virtualNs();

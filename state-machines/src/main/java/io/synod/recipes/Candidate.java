@@ -4,10 +4,9 @@ package io.synod.recipes;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 import io.synod.store.Store;
+import io.synod.support.Causes;
 
 /**
  * A process that takes part in a {@link LeaderElection}, until it is closed. After it has lost the leadership, it
@@ -82,7 +81,7 @@ public final class Candidate implements AutoCloseable
      */
     private synchronized boolean isLogGone(final Throwable thrown)
     {
-        final Reason reason = SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(null);
+        final Reason reason = Causes.reasonOf(thrown);
         replacements = reason == Reason.CLUSTER_REPLACED ? replacements + 1 : 0;
         return reason == Reason.NO_SUCH_LOG || replacements > MAX_REPLACEMENTS;
     }

@@ -7,8 +7,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 final class Futures
@@ -33,12 +31,6 @@ final class Futures
         final CompletionStage<T> stage, final Executor executor, final BiConsumer<? super T, Throwable> next)
     {
         stage.whenCompleteAsync(next, executor);
-    }
-
-    /** Whether the exception is a Synod failure with this reason. */
-    static boolean hasReason(final Throwable ex, final Reason reason)
-    {
-        return SynodException.failureOf(ex).filter(failure -> failure.reason() == reason).isPresent();
     }
 
     /** Returns the store's refusal, or null for any other exception. */

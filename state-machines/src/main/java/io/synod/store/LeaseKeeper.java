@@ -231,7 +231,7 @@ final class LeaseKeeper
         final List<HeldLease> renewed, final long askedNs, final List<Boolean> alive, final Throwable ex)
     {
         isRenewing = false;
-        if (ex != null && (Futures.hasReason(ex, Reason.NO_SUCH_LOG) || Futures.hasReason(ex, Reason.CLUSTER_REPLACED)))
+        if (Causes.hasReason(ex, Reason.NO_SUCH_LOG) || Causes.hasReason(ex, Reason.CLUSTER_REPLACED))
         {
             // A drop or a restore has ended them already.
             renewed.stream().filter(leases::containsKey).toList().forEach(this::lose);

@@ -129,13 +129,8 @@ final class StoreLog
         }
         return query(new byte[]{Request.STATUS}, Consistency.LINEARIZABLE, (revision, in) -> null)
             .orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .handle((answer, why) -> isWithoutMachine(why) ? withoutMachine() : thrown)
+            .handle((answer, why) -> Causes.hasReason(why, Reason.NO_STATE_MACHINE) ? withoutMachine() : thrown)
             .thenCompose(CompletableFuture::failedFuture);
-    }
-
-    private static boolean isWithoutMachine(final Throwable why)
-    {
-        return SynodException.failureOf(why).filter(failure -> failure.reason() == Reason.NO_STATE_MACHINE).isPresent();
     }
 
     /** The command may be in the log, where a state machine that is added later would apply it. */

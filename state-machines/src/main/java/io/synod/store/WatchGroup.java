@@ -148,8 +148,8 @@ final class WatchGroup
     {
         isAsking = false;
         // After a restore, the main log fails one query and then uses the new cluster. A named log fails every query.
-        final boolean isReplaced = ex != null && Futures.hasReason(ex, Reason.CLUSTER_REPLACED);
-        final boolean isGone = isReplaced && wasReplaced || ex != null && Futures.hasReason(ex, Reason.NO_SUCH_LOG);
+        final boolean isReplaced = Causes.hasReason(ex, Reason.CLUSTER_REPLACED);
+        final boolean isGone = isReplaced && wasReplaced || Causes.hasReason(ex, Reason.NO_SUCH_LOG);
         wasReplaced = isReplaced;
         if (ex != null)
         {

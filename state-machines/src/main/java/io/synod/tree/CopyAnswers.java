@@ -12,23 +12,11 @@ import io.synod.ReplicatedStateMachine.Reply;
 /**
  * Answers the queries of processes that copy the tree. A member keeps no state for them: each query says what its
  * sender already has, so the next query may go to another member.
+ *
+ * @param maxBytes a response holds up to this many bytes of steps, and as many bytes of nodes.
  */
-final class CopyAnswers
+record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clusterVersion)
 {
-    private final Tree tree;
-    private final RecentSteps steps;
-    private final int maxBytes;
-    private final IntSupplier clusterVersion;
-
-    /** A response holds up to {@code maxBytes} of steps, and as many bytes of nodes. */
-    CopyAnswers(final Tree tree, final RecentSteps steps, final int maxBytes, final IntSupplier clusterVersion)
-    {
-        this.clusterVersion = clusterVersion;
-        this.tree = tree;
-        this.steps = steps;
-        this.maxBytes = maxBytes;
-    }
-
     /** Answers a query, or lets it wait if nothing has changed. */
     void answer(final Query asked, final Reply reply)
     {

@@ -17,6 +17,7 @@ import io.etcd.jetcd.api.ResignResponse;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
+import org.agrona.CloseHelper;
 
 import io.synod.etcd.LockQueue.Waiter;
 import io.synod.store.KeyValue;
@@ -168,10 +169,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
 
         private synchronized void end()
         {
-            if (watch != null)
-            {
-                watch.close();
-            }
+            CloseHelper.close(watch);
         }
     }
 }

@@ -2,12 +2,11 @@
 package io.synod.zookeeper;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
+import io.synod.support.MessageDigests;
 import io.synod.tree.Identity;
 
 /** Authenticates the {@code digest} scheme: a user name and a password. */
@@ -37,14 +36,7 @@ final class Digests
 
     private static String hashOf(final String text)
     {
-        try
-        {
-            return Base64.getEncoder().encodeToString(
-                MessageDigest.getInstance("SHA1").digest(text.getBytes(StandardCharsets.UTF_8)));
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("each JDK has SHA-1", ex);
-        }
+        return Base64.getEncoder().encodeToString(
+            MessageDigests.of("SHA1").digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -11,22 +11,11 @@ import java.util.stream.Collectors;
 import io.synod.tree.Identity;
 
 /** Answers the four-letter words that monitoring tools send. */
-final class FourLetterWords
+record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
 {
     /** The words that ZooKeeper answers only while it serves clients. */
     private static final Set<String> OF_SERVING =
         Set.of("conf", "cons", "crst", "dirs", "dump", "hash", "mntr", "srst", "srvr", "stat", "wchc", "wchp", "wchs");
-
-    private final Clients clients;
-    private final Reports reports;
-    private final AllowedWords allowed;
-
-    FourLetterWords(final Clients clients, final Reports reports, final AllowedWords allowed)
-    {
-        this.allowed = allowed;
-        this.clients = clients;
-        this.reports = reports;
-    }
 
     /** The answer names only paths that a caller with these identities may see. */
     String answer(final String word, final List<Identity> caller)

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+
+import io.synod.support.MessageDigests;
 
 /**
  * Keeps session passwords out of the log, and so out of snapshots and backups. The members get only a verifier, the
@@ -51,13 +51,6 @@ final class SessionPasswords
             // No hash has this length, so this cannot be the verifier of another password.
             return password;
         }
-        try
-        {
-            return MessageDigest.getInstance("SHA-256").digest(password == null ? new byte[0] : password);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("every JDK has SHA-256", ex);
-        }
+        return MessageDigests.sha256().digest(password == null ? new byte[0] : password);
     }
 }

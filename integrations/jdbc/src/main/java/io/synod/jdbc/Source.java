@@ -14,7 +14,7 @@ import io.synod.OrderedLog;
 import io.synod.PositionException;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /** The partitions that a sink reads. A newly assigned partition is paused. One thread makes all calls. */
 abstract class Source<R>
@@ -95,7 +95,7 @@ abstract class Source<R>
         }
         catch (final ExecutionException ex)
         {
-            throw new SynodException(SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED),
+            throw new SynodException(Causes.reasonOf(ex),
                 ex.getCause().getMessage(), ex.getCause());
         }
         finally

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.CloseHelper;
+
 import io.synod.Codec;
 import io.synod.LogPosition;
 import io.synod.NamedLogs;
@@ -194,9 +196,6 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     {
         final TopicConsumer ended = consumer;
         consumer = null;
-        if (ended != null)
-        {
-            ended.close();
-        }
+        CloseHelper.close(ended);
     }
 }

@@ -15,13 +15,9 @@ import io.synod.node.SynodNode;
  * Fails while there is no leader, after a fault of the node, and after a listener, a partition or a sink has stopped.
  * It uses none of Boot's health types, which differ between its versions.
  */
-final class HealthCheck
+record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
 {
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(2);
-
-    private final Cluster cluster;
-    private final Listeners listeners;
-    private final Sinks sinks;
 
     /** The result of one check. */
     static final class Report
@@ -40,13 +36,6 @@ final class HealthCheck
             details.put(name, value);
             return this;
         }
-    }
-
-    HealthCheck(final Cluster cluster, final Listeners listeners, final Sinks sinks)
-    {
-        this.cluster = cluster;
-        this.listeners = listeners;
-        this.sinks = sinks;
     }
 
     Report run()

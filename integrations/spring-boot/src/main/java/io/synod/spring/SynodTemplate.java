@@ -12,6 +12,7 @@ import io.synod.Codec;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 import io.synod.topics.ProducerRecord;
 import io.synod.topics.RecordId;
 import io.synod.topics.Topic;
@@ -99,9 +100,7 @@ public final class SynodTemplate
 
     private void forgetIfEnded(final Topic topic, final Throwable thrown)
     {
-        if (thrown != null && SynodException.failureOf(thrown)
-            .filter(each -> each.reason() == Reason.NO_SUCH_LOG || each.reason() == Reason.CLUSTER_REPLACED)
-            .isPresent())
+        if (Causes.hasReason(thrown, Reason.NO_SUCH_LOG) || Causes.hasReason(thrown, Reason.CLUSTER_REPLACED))
         {
             topics.remove(topic.name(), topic);
         }

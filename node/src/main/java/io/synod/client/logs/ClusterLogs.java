@@ -26,6 +26,7 @@ import io.synod.catalog.CatalogLink;
 import io.synod.catalog.LogNames;
 import io.synod.client.aeron.LogRoute;
 import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
 /** The named logs as one client or node uses them. */
 public final class ClusterLogs implements NamedLogs
@@ -108,7 +109,7 @@ public final class ClusterLogs implements NamedLogs
         }
         catch (final ExecutionException ex)
         {
-            final Reason reason = SynodException.failureOf(ex).map(failure -> failure.reason()).orElse(Reason.FAULTED);
+            final Reason reason = Causes.reasonOf(ex);
             throw new SynodException(reason, ex.getCause().getMessage(), ex.getCause());
         }
         finally

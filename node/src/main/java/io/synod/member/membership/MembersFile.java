@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiFunction;
 
 import io.synod.journal.StorageFault;
 import io.synod.transport.PeerIdentity;
@@ -35,14 +36,19 @@ public record MembersFile(Path directory)
     /** The digests by member id, 0 where there is no member; null if the cluster has not formed. */
     public long[] read()
     {
-        final Path path = directory.resolve(NAME);
+        return read(directory.resolve(NAME), MembersFile::parse);
+    }
+
+    /** Parses the lines of a file; null if it does not exist. */
+    static <T> T read(final Path path, final BiFunction<Path, List<String>, T> parser)
+    {
         if (!Files.exists(path))
         {
             return null;
         }
         try
         {
-            return parse(path, Files.readAllLines(path, StandardCharsets.US_ASCII));
+            return parser.apply(path, Files.readAllLines(path, StandardCharsets.US_ASCII));
         }
         catch (final IOException ex)
         {

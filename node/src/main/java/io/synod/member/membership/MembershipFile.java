@@ -2,14 +2,11 @@
 package io.synod.member.membership;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.journal.StorageFault;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Quorum;
@@ -40,19 +37,7 @@ public record MembershipFile(Path directory)
     /** Returns null if the initial membership is still in effect. */
     KnownMembers read()
     {
-        final Path path = directory.resolve(NAME);
-        if (!Files.exists(path))
-        {
-            return null;
-        }
-        try
-        {
-            return parse(path, Files.readAllLines(path, StandardCharsets.US_ASCII));
-        }
-        catch (final IOException ex)
-        {
-            throw new StorageFault(path.toString(), StorageFault.NO_POSITION, "cannot be read: " + ex, ex);
-        }
+        return MembersFile.read(directory.resolve(NAME), MembershipFile::parse);
     }
 
     private static KnownMembers parse(final Path path, final List<String> lines)

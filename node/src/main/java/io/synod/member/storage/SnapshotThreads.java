@@ -179,14 +179,7 @@ public final class SnapshotThreads
 
         private void awaitEnd(final Job job)
         {
-            try
-            {
-                job.thread.join(job.watch.isStuck() ? 1 : PATIENCE_MS);
-            }
-            catch (final InterruptedException ex)
-            {
-                Thread.currentThread().interrupt();
-            }
+            Daemon.join(job.thread, job.watch.isStuck() ? 1 : PATIENCE_MS);
         }
     }
 }

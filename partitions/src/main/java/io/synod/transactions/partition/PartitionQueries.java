@@ -21,7 +21,7 @@ import io.synod.transactions.protocol.Verdict;
  * Serves reads. Those of the present state wait for prepared writes, because a client may hear that a transaction has
  * committed before this partition does.
  */
-final class PartitionQueries
+record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
 {
     private static final int PAGE_LENGTH = 256 << 10;
     private static final int PAGE_KEYS = 4096;
@@ -30,10 +30,6 @@ final class PartitionQueries
     private static final int MAX_DESCRIBED = 100;
     /** Far longer than a transaction holds its locks while all its partitions have leaders. */
     private static final long STUCK_NS = 1_000_000_000L;
-
-    private final PartitionKeys keys;
-    private final LockTable locks;
-    private final ClaimTable claims;
 
     /** The keys that one reply holds, and the part of the wanted span that they cover. */
     static final class Page
@@ -82,13 +78,6 @@ final class PartitionQueries
             out.writeAll(found, (each, to) -> to.writeBytes(each.keyBytes()).writeBytes(each.value())
                 .writeLong(each.revision()).writeLong(each.created()).writeLong(each.version()));
         }
-    }
-
-    PartitionQueries(final PartitionKeys keys, final LockTable locks, final ClaimTable claims)
-    {
-        this.keys = keys;
-        this.locks = locks;
-        this.claims = claims;
     }
 
     /** Reads from the end of the span at which the page starts, as far as this partition has the keys. */

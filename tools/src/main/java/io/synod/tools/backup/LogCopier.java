@@ -13,15 +13,15 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.client.backup.BackupClient;
 import io.synod.protocol.MemberSet;
 
-/** Copies a log from the first of its replicas that can supply it. */
-final class LogCopier
+/**
+ * Copies a log from the first of its replicas that can supply it.
+ *
+ * @param preferred the only member to ask for the main log, and the first for others; it may be null.
+ */
+record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier isStopped)
 {
     /** Each member is asked twice, because it may have been busy, or have truncated its log just as the copy began. */
     private static final int ROUNDS = 2;
-
-    private final Integer preferred;
-    private final Consumer<String> messages;
-    private final BooleanSupplier isStopped;
 
     /**
      * The outcome for one log.
@@ -36,14 +36,6 @@ final class LogCopier
         {
             return new Copy(null, MemberSet.NOBODY, refusal);
         }
-    }
-
-    /** {@code preferred} is the only member to ask for the main log, and the first for others; it may be null. */
-    LogCopier(final Integer preferred, final Consumer<String> messages, final BooleanSupplier isStopped)
-    {
-        this.preferred = preferred;
-        this.messages = messages;
-        this.isStopped = isStopped;
     }
 
     /**

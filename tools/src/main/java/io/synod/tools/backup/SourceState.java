@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.protocol.MemberSet;
+import io.synod.support.Causes;
 import io.synod.transport.client.MemberStatus;
 
 /**
@@ -63,7 +63,7 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
 
     boolean isDropped()
     {
-        return SynodException.failureOf(failure).filter(cause -> cause.reason() == Reason.NO_SUCH_LOG).isPresent();
+        return Causes.hasReason(failure, Reason.NO_SUCH_LOG);
     }
 
     /** Whether the leader or a replica has stopped responding. */

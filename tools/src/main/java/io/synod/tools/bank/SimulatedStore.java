@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.synod.MachineKind;
-import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.Messaging;
 import io.synod.simulation.LogsHost;
@@ -99,7 +98,7 @@ final class SimulatedStore
     /** A restore drops the partitions that are newer than the backup. */
     static boolean isDropped(final Throwable thrown)
     {
-        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == Reason.NO_SUCH_LOG).isPresent();
+        return Causes.hasReason(thrown, Reason.NO_SUCH_LOG);
     }
 
     static CompletableFuture<?> split(final LogsHost host, final Supplier<String> keys)

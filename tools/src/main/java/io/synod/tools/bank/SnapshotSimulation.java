@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
+import io.synod.support.Causes;
 import io.synod.transactions.AsyncTransactionReads;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
@@ -90,8 +90,7 @@ final class SnapshotSimulation
     {
         final long least = acknowledged(host).get();
         return store.readSnapshotAsync(reads -> check(host, reads, least)).exceptionallyCompose(thrown ->
-            SynodException.failureOf(thrown).map(failure -> failure.reason())
-                .filter(reason -> reason == Reason.TRUNCATED || reason == Reason.TIMED_OUT).isPresent() ?
+            Causes.hasReason(thrown, Reason.TRUNCATED) || Causes.hasReason(thrown, Reason.TIMED_OUT) ?
                 CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown));
     }
 

@@ -6,10 +6,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 import io.synod.node.ClientConfig;
+import io.synod.support.Causes;
 
 /** Ends a command with one line and an exit code. */
 public final class CommandFailure extends RuntimeException
@@ -40,7 +39,7 @@ public final class CommandFailure extends RuntimeException
         }
         catch (final ExecutionException ex)
         {
-            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+            final Reason reason = Causes.reasonOf(ex);
             throw new CommandFailure(
                 ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
         }

@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
+import io.synod.support.Causes;
 
 /** The base of the commands that use several named logs: a client, a timeout, and the exit codes of failures. */
 public abstract class LogsTool extends ToolCommand implements Callable<Integer>
@@ -91,7 +91,7 @@ public abstract class LogsTool extends ToolCommand implements Callable<Integer>
             {
                 throw timedOut();
             }
-            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+            final Reason reason = Causes.reasonOf(ex);
             throw new SynodException(reason, ex.getCause().getMessage(), ex);
         }
         catch (final TimeoutException ex)

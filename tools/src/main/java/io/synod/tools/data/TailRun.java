@@ -21,6 +21,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
+import io.synod.transport.aeron.Daemon;
 
 /**
  * Prints the commands of a log, up to an end or indefinitely. Stops when {@code out} reports that its reader is gone.
@@ -177,9 +178,7 @@ final class TailRun
     private Subscription open(final Callable<Subscription> subscribe) throws InterruptedException
     {
         final FutureTask<Subscription> opening = new FutureTask<>(subscribe);
-        final Thread thread = new Thread(opening, "synod-tail-start");
-        thread.setDaemon(true);
-        thread.start();
+        Daemon.start("synod-tail-start", opening);
         for (long leftNs = timeoutNs; leftNs > 0 && !isStopped.getAsBoolean(); leftNs -= LONGEST_STEP_NS)
         {
             try

@@ -3,7 +3,6 @@ package io.synod.tools.demo;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +14,7 @@ import io.synod.CommandHandler;
 import io.synod.Subscription;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
+import io.synod.support.MessageDigests;
 
 /**
  * Reads the log from one member, and compares it with the {@link Ledger}: from the first acknowledged command on there
@@ -27,7 +27,7 @@ final class OrderCheck implements CommandHandler
     private static final int LIMIT = 4096;
 
     private final Ledger ledger;
-    private final MessageDigest digest = newDigest();
+    private final MessageDigest digest = MessageDigests.sha256();
     private final ByteBuffer head = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
     private int nextRequest;
     private long nextSequence;
@@ -150,18 +150,6 @@ final class OrderCheck implements CommandHandler
         }
         buffer.getBytes(offset, bytes, 0, length);
         digest.update(bytes, 0, length);
-    }
-
-    private static MessageDigest newDigest()
-    {
-        try
-        {
-            return MessageDigest.getInstance("SHA-256");
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
     }
 
     /** What is wrong with the log; null if nothing is. */

@@ -5,10 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.synod.LogOptions;
-import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
+import io.synod.support.Causes;
 import io.synod.tools.bank.TransactionSeeds;
 
 /**
@@ -50,7 +50,7 @@ public final class NodeSeeds
     /** Whether the log is missing. A drop that this program sent before its last crash may arrive late. */
     private static boolean isMissing(final Throwable thrown)
     {
-        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == Reason.NO_SUCH_LOG).isPresent();
+        return Causes.hasReason(thrown, Reason.NO_SUCH_LOG);
     }
 
     private static TransactionSeeds.Result resultOf(final long seed, final LogsSimulation simulation)

@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import io.synod.Codec;
 import io.synod.Consistency;
 import io.synod.LogOptions;
-import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
@@ -24,6 +23,7 @@ import io.synod.simulation.Simulation;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
+import io.synod.support.Causes;
 import io.synod.topics.Producer;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -94,13 +94,8 @@ final class TopicWorkload
     {
         host.tell("increases the partitions of " + name + " to " + total);
         return Loops.untilDone(() -> Topics.on(host.logs()).increasePartitions(name, total))
-            .exceptionallyCompose(thrown -> total < finalPartitions && isRejected(thrown) ?
+            .exceptionallyCompose(thrown -> total < finalPartitions && Causes.hasReason(thrown, Reason.REJECTED) ?
                 CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown));
-    }
-
-    private static boolean isRejected(final Throwable thrown)
-    {
-        return SynodException.failureOf(thrown).filter(failure -> failure.reason() == Reason.REJECTED).isPresent();
     }
 
     private GroupLedger ledger(final LogsHost host)

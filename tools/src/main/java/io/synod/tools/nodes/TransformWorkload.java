@@ -36,26 +36,13 @@ import io.synod.topics.lag.GroupsKind;
  * with sequence n has n modulo 3 outputs, in the partition with the same number. In the end, each output partition must
  * contain exactly these, in order.
  */
-final class TransformWorkload
+record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, Topic output)
 {
     private static final String INPUT = "raw";
     private static final String OUTPUT = "refined";
     private static final String GROUP = "refinery";
     private static final int PARTITIONS = 2;
     private static final String LAST = "last";
-
-    private final LogsHost host;
-    private final AtomicAppender appender;
-    private final Topic input;
-    private final Topic output;
-
-    private TransformWorkload(final LogsHost host, final AtomicAppender appender, final Topic input, final Topic output)
-    {
-        this.host = host;
-        this.appender = appender;
-        this.input = input;
-        this.output = output;
-    }
 
     static LogsSimulation simulation()
     {

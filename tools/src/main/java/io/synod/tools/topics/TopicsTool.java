@@ -13,6 +13,7 @@ import picocli.CommandLine.Command;
 import io.synod.NamedLogs;
 import io.synod.tools.cli.LogsTool;
 import io.synod.topics.Topics;
+import io.synod.transport.aeron.Daemon;
 
 /** The base of the commands for topics and consumer groups. */
 @Command(footer = {
@@ -53,9 +54,7 @@ abstract class TopicsTool extends LogsTool
     final <T> T await(final Callable<T> call) throws InterruptedException
     {
         final FutureTask<T> task = new FutureTask<>(call);
-        final Thread thread = new Thread(task, "synod-request");
-        thread.setDaemon(true);
-        thread.start();
+        Daemon.start("synod-request", task);
         try
         {
             return task.get(timeoutNs(), TimeUnit.NANOSECONDS);

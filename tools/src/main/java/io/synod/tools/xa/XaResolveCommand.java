@@ -19,6 +19,7 @@ import io.synod.branches.BranchTable;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.store.Store;
+import io.synod.support.Causes;
 import io.synod.tools.cli.Exit;
 
 /** Records an operator's decision about a branch. */
@@ -121,7 +122,7 @@ final class XaResolveCommand extends XaStoreCommand
         }
         catch (final ExecutionException ex)
         {
-            if (reasonOf(ex) != Reason.NOT_PERMITTED)
+            if (Causes.reasonOf(ex) != Reason.NOT_PERMITTED)
             {
                 throw ex;
             }

@@ -15,12 +15,10 @@ import picocli.CommandLine.Option;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
-import io.synod.SynodException;
 import io.synod.branches.BranchKeys;
 import io.synod.branches.BranchRecord.Verdict;
 import io.synod.branches.BranchTable;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 import io.synod.machines.MachineLog;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
@@ -29,6 +27,7 @@ import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.ReadResult;
 import io.synod.store.Store;
+import io.synod.support.Causes;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
@@ -100,7 +99,7 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final ExecutionException ex)
         {
-            final Reason reason = reasonOf(ex);
+            final Reason reason = Causes.reasonOf(ex);
             if (reason == Reason.NO_STATE_MACHINE)
             {
                 return complain("this log has no store, so it holds no XA transactions. Select the application's " +
@@ -109,12 +108,6 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
             }
             return complain(ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
         }
-    }
-
-    /** Null unless Synod has reported the failure. */
-    static Reason reasonOf(final ExecutionException ex)
-    {
-        return SynodException.failureOf(ex).map(SynodFailure::reason).orElse(null);
     }
 
     private Store storeOn(final OrderedLog chosen)

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadFactory;
 
 import io.synod.annotation.Internal;
 
-/** Creates daemon threads with a given name. */
+/** Creates daemon threads with a given name, and waits for threads to end. */
 @Internal
 public record Daemon(String name) implements ThreadFactory
 {
@@ -20,5 +20,18 @@ public record Daemon(String name) implements ThreadFactory
     public static void start(final String name, final Runnable task)
     {
         new Daemon(name).newThread(task).start();
+    }
+
+    /** As {@link Thread#join(long)}, but an interrupt only ends the wait, and stays set. */
+    public static void join(final Thread thread, final long timeoutMs)
+    {
+        try
+        {
+            thread.join(timeoutMs);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
     }
 }

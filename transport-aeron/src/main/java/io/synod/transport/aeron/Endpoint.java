@@ -4,6 +4,7 @@ package io.synod.transport.aeron;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.stream.Stream;
 
 /**
  * Parses an untrusted {@code host:port} from a configuration or a client. Validation ensures that it can be embedded in
@@ -140,18 +141,7 @@ record Endpoint(String host, int port, String problem)
 
     private static boolean isIpv4(final String host)
     {
-        if (!isDotted(host))
-        {
-            return false;
-        }
-        for (final String number : host.split("\\.", -1))
-        {
-            if (Integer.parseInt(number) > 255)
-            {
-                return false;
-            }
-        }
-        return true;
+        return isDotted(host) && Stream.of(host.split("\\.", -1)).allMatch(number -> Integer.parseInt(number) <= 255);
     }
 
     private static String problemOfBracketed(final String host)

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
@@ -57,12 +56,7 @@ public final class MemberAddresses
         {
             throw new ConfigException("members: is empty, " + FORM);
         }
-        final List<MemberAddress> addresses = new ArrayList<>();
-        for (final String part : text.split(",", -1))
-        {
-            addresses.add(parsePart(part.strip()));
-        }
-        return new MemberAddresses(addresses);
+        return new MemberAddresses(Stream.of(text.split(",", -1)).map(part -> parsePart(part.strip())).toList());
     }
 
     /**

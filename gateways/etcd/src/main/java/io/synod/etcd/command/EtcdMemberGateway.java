@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
+import org.agrona.CloseHelper;
+
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.etcd.ClusterView;
@@ -92,9 +94,6 @@ public final class EtcdMemberGateway implements MemberGateway
     @Override
     public void close()
     {
-        if (gateway != null)
-        {
-            gateway.close();
-        }
+        CloseHelper.close(gateway);
     }
 }

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +17,8 @@ import java.util.TreeMap;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.KeyValue;
+
+import io.synod.support.MessageDigests;
 
 /**
  * The keys and leases in a file from {@code etcdctl snapshot save}, without history.
@@ -83,7 +84,7 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
         }
         try (InputStream in = Files.newInputStream(path))
         {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            final MessageDigest digest = MessageDigests.sha256();
             final byte[] buffer = new byte[1 << 16];
             for (long left = length - HASH_LENGTH; left > 0;)
             {
@@ -95,10 +96,6 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
             {
                 throw new IOException(path + " is damaged: its checksum does not match. Save the snapshot again");
             }
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("each JDK has SHA-256", ex);
         }
     }
 }

@@ -7,7 +7,6 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,6 +18,8 @@ import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.Event.EventType;
 import io.etcd.jetcd.api.KeyValue;
+
+import io.synod.support.MessageDigests;
 
 /**
  * Builds a file in the format of {@code etcdctl snapshot save}, for {@code etcdctl snapshot restore}. Keys and changes
@@ -113,20 +114,13 @@ public final class SnapshotFile implements AutoCloseable
      */
     public void writeTo(final OutputStream out) throws IOException
     {
-        try
-        {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            final OutputStream hashed = new BufferedOutputStream(new DigestOutputStream(out, digest), BUFFER_LENGTH);
-            BoltWriter.writeHead(layout, hashed);
-            write(new BoltWriter(hashed));
-            hashed.flush();
-            out.write(digest.digest());
-            out.flush();
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("each JDK has SHA-256", ex);
-        }
+        final MessageDigest digest = MessageDigests.sha256();
+        final OutputStream hashed = new BufferedOutputStream(new DigestOutputStream(out, digest), BUFFER_LENGTH);
+        BoltWriter.writeHead(layout, hashed);
+        write(new BoltWriter(hashed));
+        hashed.flush();
+        out.write(digest.digest());
+        out.flush();
     }
 
     private BoltWriter.Layout write(final BoltWriter writer) throws IOException

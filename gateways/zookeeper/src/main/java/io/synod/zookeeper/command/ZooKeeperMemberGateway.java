@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import org.agrona.CloseHelper;
+
 import io.synod.ReplicatedStateMachine;
 import io.synod.connections.PemFiles;
 import io.synod.http.Addresses;
@@ -84,9 +86,6 @@ public final class ZooKeeperMemberGateway implements MemberGateway
     @Override
     public void close()
     {
-        if (gateway != null)
-        {
-            gateway.close();
-        }
+        CloseHelper.close(gateway);
     }
 }
