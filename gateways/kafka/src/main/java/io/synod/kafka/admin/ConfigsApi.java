@@ -180,8 +180,7 @@ public final class ConfigsApi
             configs ->
             {
                 requireDistinct(resource.configs().stream().map(each -> each.name()));
-                resource.configs().forEach(each ->
-                    edit(configs, TopicConfig.named(each.name()), each.configOperation(), each.value()));
+                resource.configs().forEach(each -> edit(configs, each.name(), each.configOperation(), each.value()));
             })).thenApply(outcomes -> new IncrementalAlterConfigsResponseData().setResponses(outcomes.stream()
             .map(each -> new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
             .setResourceType(each.item().resourceType()).setResourceName(each.item().resourceName())
@@ -198,13 +197,19 @@ public final class ConfigsApi
         return all;
     }
 
-    private static void edit(final TopicConfigs configs, final TopicConfig config, final byte id, final String value)
+    private static void edit(final TopicConfigs configs, final String name, final byte id, final String value)
     {
         final OpType operation = OpType.forId(id);
         if (operation == null)
         {
             throw Errors.INVALID_REQUEST.exception("the operation " + id + " is unknown");
         }
+        if (operation == OpType.DELETE && TopicConfig.find(name) == null)
+        {
+            // MirrorMaker deletes every config that has its default in the source, including those that only Kafka has.
+            return;
+        }
+        final TopicConfig config = TopicConfig.named(name);
         switch (operation)
         {
             case SET -> configs.set(config, value);

@@ -175,6 +175,7 @@ final class AdminTest
         edit("altered", OpType.SET, "retention.bytes", "1000").get();
         edit("altered", OpType.APPEND, "cleanup.policy", "compact").get();
         edit("altered", OpType.DELETE, "segment.ms", null).get();
+        edit("altered", OpType.DELETE, "errors.deadletterqueue.group.enable", null).get();
         admin.createPartitions(Map.of("altered", NewPartitions.increaseTo(3))).all().get();
         for (final LogInfo log : logsOf("altered").subList(0, 3))
         {
