@@ -98,7 +98,10 @@ final class MessagingWrapper implements ReplicatedStateMachine
         return Envelope.begin(Envelope.RESULT).writeLong(step.getAsLong());
     }
 
-    /** Decodes the whole command first, so that a malformed one changes nothing. */
+    /**
+     * Returns the action that applies a command. The whole command is decoded first, so that a malformed one changes
+     * nothing.
+     */
     private LongSupplier decode(final FieldReader in, final long timeNs)
     {
         final int kind = in.readByte();
@@ -169,7 +172,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
         return last;
     }
 
-    /** The courier of a dropped log may still reach a new log of the same name. */
+    /** Applies an acknowledgement, unless it comes from the courier of a dropped log that had the same name. */
     private long acknowledge(final int senderId, final List<Map.Entry<String, Long>> numbers)
     {
         if (senderId == logId)

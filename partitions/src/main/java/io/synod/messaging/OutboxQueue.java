@@ -13,10 +13,9 @@ import io.synod.support.FieldWriter;
  */
 final class OutboxQueue
 {
-    /** Approximates the heap that a message takes besides its bytes. */
+    /** The approximate heap overhead of a message. */
     private static final int OVERHEAD = 48;
 
-    /** A message, and the link to the next. */
     static final class Item
     {
         final long number;
@@ -33,7 +32,9 @@ final class OutboxQueue
     final String target;
     /** The last acknowledged message, which is no longer part of the queue. */
     private volatile Item head;
-    /** The courier may send up to this number. It is below the last message's only while the outbox is paused. */
+    /**
+     * The last number that the courier may send. It is below the last message's number only while the outbox is paused.
+     */
     private volatile long releasedThrough;
     private Item tail;
     private long bytes;

@@ -19,7 +19,7 @@ final class OutboxState implements MessageOutbox
     private static final long PAUSE_NS = 2_000_000_000L;
     private static final long NOT_PAUSED = 0;
 
-    /** An empty queue remains, because the numbers of its target's messages must continue. */
+    /** The queues by target. An empty queue is kept, because the numbering of its target's messages must continue. */
     private final Map<String, OutboxQueue> byTarget = new LinkedHashMap<>();
     private volatile List<OutboxQueue> queues = List.of();
     private volatile long pausedBy = NOT_PAUSED;
@@ -93,13 +93,13 @@ final class OutboxState implements MessageOutbox
         return queues;
     }
 
-    /** Returns the heap that all undelivered messages take. Any thread may call this. */
+    /** Returns the heap size of all undelivered messages. Any thread may call this. */
     long bytes()
     {
         return bytes;
     }
 
-    /** Only the state machine's thread writes. */
+    /** Only the state machine's thread writes this field, so the update need not be atomic. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void count(final long more)
     {

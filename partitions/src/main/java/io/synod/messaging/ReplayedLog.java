@@ -14,10 +14,10 @@ import io.synod.messaging.codec.MalformedException;
 import io.synod.recovery.copy.LogCopy;
 import io.synod.recovery.copy.OfflineContext;
 
-/** Replays a copy of a log, and shows the messages that it applies and those that leave its outbox. */
+/** Replays a copy of a log, and reports the messages that the log applies and the messages that leave its outbox. */
 final class ReplayedLog implements ReplicatedStateMachine
 {
-    /** Sees the messages of a replay. */
+    /** Receives the messages that a replay encounters. */
     interface Listener
     {
         default void onApplied(final Batch batch, final long number, final long sequence)
@@ -30,7 +30,7 @@ final class ReplayedLog implements ReplicatedStateMachine
             // Not every replay needs these.
         }
 
-        /** An earlier recovery has given other numbers to the messages for this target. */
+        /** Called where an earlier recovery has renumbered the messages for this target. */
         default void onRenumbered(final String target)
         {
             // Not every replay needs these.
@@ -61,7 +61,10 @@ final class ReplayedLog implements ReplicatedStateMachine
 
     /** Null for a target of atomic appends, which has no outbox. */
     final MessagingWrapper host;
-    /** The last acknowledged number by target. Without the application's state machine, the outbox lacks it. */
+    /**
+     * The last acknowledged number by target. It is tracked here because the outbox is not filled if the application's
+     * state machine is not replayed.
+     */
     final Map<String, Long> acknowledged = new HashMap<>();
 
     private final LogCopy copy;
@@ -83,7 +86,7 @@ final class ReplayedLog implements ReplicatedStateMachine
         return Messaging.hasOutbox(copy.options()) || AtomicAppender.isTarget(copy.options());
     }
 
-    /** Replays a receiver without any code of the application. */
+    /** Replays a receiving log without the application's state machine. */
     static ReplayedLog scan(final LogCopy copy, final Listener listener)
     {
         return replay(copy, AtomicAppender.isTarget(copy.options()) ?

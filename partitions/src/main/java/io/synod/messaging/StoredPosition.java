@@ -11,11 +11,13 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * A {@link LogPosition} as three ordinary offsets of an appender, so that members of release 0.1.0 store it alike.
+ * A {@link LogPosition} stored as three ordinary offsets of an appender, so that members of release 0.1.0 can store it
+ * too.
  *
- * @param sequence the offset of the position's own name, which release 0.1.0 also reads and moves.
+ * @param sequence the offset with the position's own name, which release 0.1.0 also reads and moves.
  * @param timeNs   the position's time.
- * @param seal     the log's id, and a checksum of the other two. It does not match after the sequence was moved alone.
+ * @param seal     the log's id, and a checksum of the other two fields. It no longer matches if only the sequence was
+ *                 moved.
  */
 record StoredPosition(long sequence, long timeNs, long seal)
 {
@@ -27,13 +29,13 @@ record StoredPosition(long sequence, long timeNs, long seal)
             (long)position.logId() << Integer.SIZE | checksum(position.nextSequence(), position.timeNs()));
     }
 
-    /** Is never 0, which is the value of an offset that was never moved. */
+    /** Never returns 0, which is the value of an offset that was never moved. */
     private static long checksum(final long sequence, final long timeNs)
     {
         return (sequence * MIX ^ timeNs) * MIX >>> Integer.SIZE | 1;
     }
 
-    /** Returns the names of the three offsets. A digest keeps them within the limit for names. */
+    /** Returns the names of the three offsets. Two use a digest of the name, to stay within the length limit. */
     static List<String> namesOf(final String name)
     {
         final UUID digest = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII));

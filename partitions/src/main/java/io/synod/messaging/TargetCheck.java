@@ -86,7 +86,7 @@ final class TargetCheck
         round.forEach(waiter -> waiter.targets.forEach(target -> lookups.computeIfAbsent(target, this::idOf)));
         CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new)).whenComplete((all, thrown) ->
         {
-            // First, because a caller's callback may block.
+            // Start the next round first, because a caller's callback may block.
             nextRound();
             round.forEach(waiter -> finish(waiter, lookups));
         });

@@ -22,7 +22,10 @@ final class TargetMachine implements ReplicatedStateMachine
     static final String KIND = "atomic-target";
     /** The log's property that names the only appender that may write to it. */
     static final String APPENDER = "atomic.appender";
-    /** Marks a restored copy, to which no appender may write. It still needs the appender's name to replay its log. */
+    /**
+     * The property that marks a restored copy, to which no appender may write. The copy still needs the appender's name
+     * to replay its log.
+     */
     static final String DETACHED = "atomic.detached";
 
     private static final int FORMAT = 1;
@@ -30,7 +33,7 @@ final class TargetMachine implements ReplicatedStateMachine
     private final String appender;
     /** The number of the last command received, by the id of the appender's log. */
     private final Map<Integer, Long> received = new TreeMap<>();
-    /** The ranges of sequences that readers must skip: the last sequence of each, by its first. */
+    /** The ranges of sequences that readers must skip, as a map from the first sequence to the last. */
     private final NavigableMap<Long, Long> dropped = new TreeMap<>();
     private final StateLimit limit = new MessagingLimit(null, () -> 0, () -> null);
 

@@ -20,8 +20,8 @@ import io.synod.support.Causes;
 
 /**
  * Unwraps the commands of atomic appends for one subscription, and skips duplicates and commands that are out of order.
- * It queries the {@link TargetMachine} about each command until one is valid. From then on, the commands' numbers show
- * which to skip.
+ * The reader queries the {@link TargetMachine} about each command until it finds a valid one. From then on, it can
+ * decide by the commands' numbers alone.
  */
 final class TargetReader implements CommandHandler
 {
@@ -33,7 +33,9 @@ final class TargetReader implements CommandHandler
     private final UnsafeBuffer unwrapped = new Unwrapped();
     private long lastSequence;
 
-    /** Marks a command that a reader has passed on, so that a second reader leaves it alone whatever it contains. */
+    /**
+     * Marks a command that is already unwrapped, so that a second reader never unwraps it again, whatever it contains.
+     */
     private static final class Unwrapped extends UnsafeBuffer
     {
     }
@@ -51,7 +53,8 @@ final class TargetReader implements CommandHandler
     {
         if (sequence <= lastSequence)
         {
-            // In another subscription, such as after a restore, these numbers would make new commands look repeated.
+            // The handler may now be in another subscription, as after a restore. The old numbers would then make new
+            // commands look like duplicates.
             received.clear();
         }
         lastSequence = sequence;
@@ -70,7 +73,7 @@ final class TargetReader implements CommandHandler
         {
             unwrapped.wrap(delivery.command());
             handler.onCommand(sequence, timeNs, sessionId, unwrapped, 0, unwrapped.capacity());
-            // Not earlier: if the handler throws, the subscription delivers this envelope again.
+            // Record the number only now: if the handler throws, the subscription delivers this envelope again.
             received.put(delivery.senderId(), delivery.number());
         }
         else if (last != null)

@@ -7,8 +7,8 @@ import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
- * Keeps a target of an atomic appender from being truncated after snapshots, as other logs with a state machine
- * are. If its options have no minimum size or age, they are stored with a minimum size that no log reaches.
+ * Prevents an atomic appender's target from being truncated after snapshots, unlike other logs with a state machine. If
+ * the target's options have no minimum size or age, they are stored with a minimum size that no log reaches.
  *
  * @hidden
  */

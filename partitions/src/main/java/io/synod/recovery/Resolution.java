@@ -25,10 +25,11 @@ public final class Resolution
     }
 
     /**
-     * Repairs the copies, and returns what it has found and done, the most serious first.
+     * Repairs the copies, and returns the findings, most serious first.
      *
-     * @param copies have different names and ids.
-     * @param kinds  the kinds of state machine, by name. Links from a log of another kind are repaired unchecked.
+     * @param copies must have distinct names and ids.
+     * @param kinds  the kinds of state machine, by name. Links from a log of any other kind are repaired without
+     *               checks.
      */
     public static List<Finding> resolve(
         final Collection<? extends LogCopy> copies, final Map<String, MachineKind> kinds)

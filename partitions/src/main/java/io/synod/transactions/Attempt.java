@@ -26,12 +26,12 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** One run of a transaction's function: it notes what the function reads, and buffers what it writes. */
+/** One execution of a transaction's function. It records the function's reads, and buffers its writes. */
 final class Attempt extends Reads implements AsyncTransaction
 {
     /** The attempt whose function this thread is running, if any. */
     private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
-    /** What a range delete takes in each further partition, besides the key at which it is divided. */
+    /** The bytes that a range delete adds for each further partition, not counting the key at which it is divided. */
     private static final int PIECE_LENGTH = 5 * Integer.BYTES;
 
     private final StoreClient client;
@@ -71,7 +71,10 @@ final class Attempt extends Reads implements AsyncTransaction
         }
     }
 
-    /** A log that was created again reuses revisions, so it cannot validate what was read from its predecessor. */
+    /**
+     * Whether a log was dropped or restored during this attempt. Such a log reuses revisions, so it cannot validate the
+     * earlier reads.
+     */
     boolean isOutdated()
     {
         return lostLogs != client.lostLogs();

@@ -16,11 +16,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The threads, the clock and the random numbers of a client.
+ * The threads, clock and random numbers of a client.
  *
- * @param workers       continues after a delay. That may run a user's callback, which must not hold up the timer.
+ * @param workers       runs the tasks that follow a delay. They may call a user's callback, which must not block the
+ *                      timer.
  * @param callbacks     completes the futures of transactions. A log's callback thread is replaced only after it has
- *                      blocked for 100 to 200 ms, so callbacks that block there would delay all responses behind them.
+ *                      blocked for 100 to 200 ms, so a callback that blocked there would delay all later responses.
  * @param epochOffsetNs is added to the clock for a first estimate of replicated time.
  */
 record ClientEnvironment(

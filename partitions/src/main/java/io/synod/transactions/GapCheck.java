@@ -27,7 +27,10 @@ final class GapCheck
         this.client = client;
     }
 
-    /** Takes the logs of a store in the order of their names. Log ids grow, so partition 0 must have the lowest. */
+    /**
+     * Checks that partition 0 exists, and has the lowest log id, as the oldest log must. {@code partitions} are the
+     * store's logs, sorted by name.
+     */
     static Optional<GapException> ofFirst(final String store, final List<LogInfo> partitions)
     {
         final String first = Wire.prefixOf(store) + 0;
@@ -45,7 +48,7 @@ final class GapCheck
                 "log " + first + " was created again, and may claim the keys of the older log " + older.name()));
     }
 
-    /** Fails with a {@link GapException} if the partition that should continue this one does not. */
+    /** Fails with a {@link GapException} if the next partition is missing, or does not start where this one ends. */
     CompletableFuture<Void> checkNext(final PartitionLink link, final Description found, final BooleanSupplier isOver)
     {
         if (found.next() == Wire.NOBODY)
@@ -58,7 +61,7 @@ final class GapCheck
             again -> again.next() == found.next() && Arrays.equals(again.span().limit(), limit));
     }
 
-    /** Fails with a {@link GapException} if a split has locked keys for a partition that will never take them. */
+    /** Fails with a {@link GapException} if a split has locked keys for a partition that will never receive them. */
     CompletableFuture<Void> checkTarget(final PartitionLink link, final Description found, final BooleanSupplier isOver)
     {
         return !found.isMoving() ? CompletableFuture.completedFuture(null) :
@@ -67,8 +70,8 @@ final class GapCheck
     }
 
     /**
-     * Checks the partition that {@code link} refers to. If that check fails, it asks {@code link} again before it
-     * reports a gap, because a restore may have undone the split meanwhile.
+     * Checks the partition {@code named}, which the partition {@code link} refers to. If the check fails, this method
+     * asks {@code link} again before it reports a gap, because a restore may have undone the split meanwhile.
      */
     private CompletableFuture<Void> check(
         final PartitionLink link,

@@ -70,7 +70,8 @@ final class PartitionLink
     }
 
     /**
-     * Notes that the client knows an outcome. The next commit passes the id on, and the partition deletes its record.
+     * Records that the client knows an outcome. The next commit includes the id, and the partition then deletes its
+     * record.
      */
     void onSeen(final Stamp id)
     {
@@ -178,7 +179,7 @@ final class PartitionLink
                 "'")));
     }
 
-    /** The first of several concurrent lookups wins, so that only {@link #close} ever changes the log. */
+    /** Caches the log. The first of several concurrent lookups wins, so that only {@link #close} ever replaces it. */
     private synchronized OrderedLog keep(final OrderedLog found)
     {
         if (log == null)

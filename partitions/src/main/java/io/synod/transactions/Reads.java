@@ -20,7 +20,8 @@ import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Span;
 
 /**
- * The reads of an attempt or a snapshot. It fetches spans page by page, and rejects all calls after the first failure.
+ * Base class for the reads of a transaction attempt or a snapshot. It fetches spans page by page, and rejects all calls
+ * after the first failure.
  */
 abstract class Reads implements AsyncTransactionReads
 {
@@ -40,13 +41,14 @@ abstract class Reads implements AsyncTransactionReads
     private RuntimeException failure;
     private volatile boolean isOver;
 
-    /** Reads the first or the last keys of a span from one partition. A result of null means that it must ask again. */
+    /**
+     * Reads the first or the last keys of a span from one partition. A null result means that the caller must retry.
+     */
     abstract CompletableFuture<Page> readPage(Span span, int mostKeys, boolean isReverse, int tries);
 
-    /** Reads a span that is not empty. */
     abstract CompletableFuture<List<KeyValue>> list(Span span, int mostKeys, boolean isReverse);
 
-    /** Completes a read, which continues the function. */
+    /** Completes a read's future, which resumes the user's function. */
     abstract void deliver(CompletableFuture<List<KeyValue>> read, List<KeyValue> found);
 
     static byte[] checked(final byte[] key)
@@ -94,7 +96,7 @@ abstract class Reads implements AsyncTransactionReads
         return span == null ? CompletableFuture.completedFuture(List.of()) : list(span, mostKeys, isReverse);
     }
 
-    /** Takes disjoint spans in ascending order, at least one. */
+    /** Reads one or more spans, which must be disjoint and in ascending order. */
     @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"})
     final CompletableFuture<List<KeyValue>> read(final List<Span> spans, final int mostKeys, final boolean isReverse)
     {
@@ -189,7 +191,7 @@ abstract class Reads implements AsyncTransactionReads
         final RuntimeException first;
         synchronized (this)
         {
-            // What happens to a read that the function did not wait for has no bearing on the transaction.
+            // A read that the function did not wait for cannot fail the transaction.
             failure = failure == null && !isOver ? why : failure;
             first = failure == null ? why : failure;
             isOver = true;

@@ -10,7 +10,7 @@ interface Run<T>
 {
     CompletableFuture<T> start();
 
-    /** Gives up. Any thread may call this. */
+    /** Aborts the run. Any thread may call this. */
     void stop(Reason reason, String why, Throwable cause);
 
     boolean isOverdue(long nowNs);

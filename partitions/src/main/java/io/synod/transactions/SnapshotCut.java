@@ -14,22 +14,22 @@ import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Stamp;
 
 /**
- * Chooses the transactions that a snapshot read sees: all that any partition had applied when it was first asked, and
- * all that those depend on. A transaction may depend on whatever a partition had applied when it took its locks there.
- * So each transaction that is chosen was decided before the last partition was first asked.
+ * Chooses the transactions that a snapshot read sees: those that any partition had applied when it was first queried,
+ * and those that they depend on. A transaction may depend on anything that a partition had applied when the transaction
+ * acquired its locks there. So each chosen transaction was decided before the last partition was first queried.
  */
 final class SnapshotCut
 {
-    /** What each partition has reported first. */
+    /** Each partition's first report. */
     private final Map<Integer, Progress> first;
     /** The traces of committed transactions, by transaction and partition. */
     private final Map<Stamp, Map<Integer, Progress.Trace>> commits = new TreeMap<>();
     private final Set<Stamp> chosen = new HashSet<>();
-    /** The snapshot has all that a partition has applied up to its position, which is at its revision. */
+    /** By partition: the position up to which the snapshot includes everything, and the revision at that position. */
     private final Map<Integer, Long> positions = new HashMap<>();
     private final Map<Integer, Long> revisions = new HashMap<>();
 
-    /** The last reports must show each candidate at every partition that has committed it since the first report. */
+    /** {@code last} must list each candidate for every partition that has committed it since its first report. */
     SnapshotCut(final Map<Integer, Progress> first, final Map<Integer, Progress> last, final Set<Stamp> candidates)
     {
         this.first = first;
@@ -57,7 +57,10 @@ final class SnapshotCut
         }
     }
 
-    /** A partition of a committed transaction has no trace of it only if it had applied it before its first report. */
+    /**
+     * Whether a partition applied this committed transaction before its first report. That is the only case in which an
+     * involved partition has no trace of it.
+     */
     private boolean wasAppliedEarlier(final Map<Integer, Progress.Trace> traces)
     {
         final List<Integer> involved = new ArrayList<>();

@@ -24,14 +24,15 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * One try at opening a snapshot read. It queries the progress of all partitions in rounds, and sends no command. The
- * first round fixes what the snapshot must include. The second finds the candidates: transactions that may have been
- * applied in only some of their partitions in the first round. Further rounds wait for their outcomes.
+ * One attempt to open a snapshot read. It queries the progress of all partitions in rounds, and sends no command. The
+ * first round determines what the snapshot must include. The second finds the candidates: transactions that, at the
+ * time of the first round, may have been applied in only some of their partitions. Further rounds wait for their
+ * outcomes.
  */
 final class SnapshotOpening
 {
     private static final long NO_TRACES = -1;
-    /** Transactions normally finish within so many rounds, so these follow each other without a delay. */
+    /** Transactions normally finish within this many rounds, so these rounds run without a delay. */
     private static final int QUICK_ROUNDS = 3;
 
     private final StoreClient client;
@@ -70,7 +71,7 @@ final class SnapshotOpening
         });
     }
 
-    /** The report of a partition is null if it no longer has the traces. */
+    /** Queries the partitions. A partition's report is null if it no longer has the traces. */
     private CompletableFuture<Map<Integer, Progress>> askAll(final Collection<Integer> partitions)
     {
         final List<Integer> asked = List.copyOf(partitions);
@@ -113,7 +114,7 @@ final class SnapshotOpening
         return Wire.NOBODY;
     }
 
-    /** The result is null if another round is needed, and empty if this try has failed. */
+    /** The result is null if another round is needed, and empty if this attempt has failed. */
     private CompletableFuture<Optional<Snapshot>> nextRound(final int round)
     {
         return askAll(first.keySet()).thenCompose(reports ->
@@ -144,8 +145,9 @@ final class SnapshotOpening
     }
 
     /**
-     * A transaction that an earlier round has shown as committed was prepared everywhere before this round began. So
-     * once no candidate is prepared, this round has all traces of such a transaction.
+     * Whether the outcomes of all candidates are known. A transaction that an earlier round reported as committed was
+     * prepared everywhere before this round began. So once no candidate is still prepared, this round has all of its
+     * traces.
      */
     private boolean isSettled(final Map<Integer, Progress> reports)
     {

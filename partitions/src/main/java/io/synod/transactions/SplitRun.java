@@ -43,7 +43,10 @@ final class SplitRun
         return result;
     }
 
-    /** Drops the target unless it has keys, which an offer meant for an earlier log of the same name can cause. */
+    /**
+     * Drops the target unless it has keys. It can have keys if it received an offer that was meant for an earlier log
+     * of the same name.
+     */
     private CompletableFuture<Void> dropUnusedTarget()
     {
         return client.describe(client.link(target), result::isDone).thenCompose(found ->

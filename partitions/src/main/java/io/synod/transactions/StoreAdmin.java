@@ -15,7 +15,7 @@ import io.synod.transactions.protocol.Wire;
 /** Finds, creates and drops the logs of a store. */
 final class StoreAdmin
 {
-    /** A partition without a quorum must not keep a client from using the others. */
+    /** The timeout for discovering a partition, so that one without a quorum does not block the use of the others. */
     private static final long DISCOVERY_NS = 1_000_000_000L;
 
     private final StoreClient client;
@@ -25,7 +25,7 @@ final class StoreAdmin
         this.client = client;
     }
 
-    /** Creates partition 0 only if the store has no partition: a new one claims all keys. */
+    /** Creates partition 0, but only if the store has no partition at all, because a new partition 0 owns all keys. */
     static CompletableFuture<?> create(final NamedLogs logs, final String name, final LogOptions options)
     {
         final String prefix = Wire.prefixOf(Objects.requireNonNull(name, "name must not be null"));

@@ -160,7 +160,7 @@ final class StoreClient
     }
 
     /**
-     * Fails unless all members understand range deletes and adds. The client must check that: a leader of 0.1.0 would
+     * Fails unless all members support range deletes and adds. Only the client can check this: a 0.1.0 leader would
      * append a command that only other replicas apply, and a coordinator does not know its participants' releases.
      */
     CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
@@ -203,7 +203,7 @@ final class StoreClient
         });
     }
 
-    /** Updates the cache after a partition has rejected keys, which a split has taken away or not yet handed over. */
+    /** Updates the cache after a partition has rejected keys that a split has moved away, or has not delivered yet. */
     CompletableFuture<Void> onMoved(final PartitionLink link, final int tries, final BooleanSupplier isAbandoned)
     {
         return describe(link, isAbandoned).thenCompose(found ->
@@ -229,7 +229,9 @@ final class StoreClient
         lastTicketNs.accumulateAndGet(Math.min(bornNs, Stamp.LAST.bornNs() - 2), Math::max);
     }
 
-    /** One timer checks all deadlines, which is cheaper than a timer for each transaction. */
+    /**
+     * Registers a run for deadline checks. One timer checks all deadlines, which is cheaper than one per transaction.
+     */
     long watch(final Run<?> run)
     {
         final long key = numbers.incrementAndGet();

@@ -49,8 +49,8 @@ public final class StoreGaps
     }
 
     /**
-     * Returns one sentence, with the next step, for each gap in the stores that have a log in the list. A gap after a
-     * partition that does not respond within the timeout, or that the caller may not read, is not found.
+     * Returns a sentence with the next step for each gap in the stores that {@code allLogs} belong to. A gap is not
+     * found if the partition before it does not respond in time, or if the caller may not read that partition.
      */
     public static CompletableFuture<List<String>> find(
         final NamedLogs logs, final List<LogInfo> allLogs, final Duration timeout)

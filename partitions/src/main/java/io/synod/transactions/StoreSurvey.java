@@ -35,7 +35,7 @@ final class StoreSurvey
         this.looksForGaps = looksForGaps;
     }
 
-    /** Takes the store's logs in the order of their names. */
+    /** Starts a survey. {@code logs} are the store's logs, sorted by name. */
     static CompletableFuture<StoreSurvey> take(
         final StoreClient client, final List<LogInfo> logs, final long timeoutNs, final boolean looksForGaps)
     {
@@ -72,7 +72,7 @@ final class StoreSurvey
             }
             else if (Causes.hasReason(thrown, Reason.NO_SUCH_LOG))
             {
-                // A split drops a target that it has not needed, which may be after the logs were listed.
+                // A split drops an unused target, which may have happened after the logs were listed.
                 remove(link);
             }
             else if (!PartitionLink.isPassing(thrown) && !Causes.hasReason(thrown, Reason.QUERY_FAILED) &&

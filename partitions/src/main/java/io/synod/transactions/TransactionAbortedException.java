@@ -5,9 +5,10 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * Signals that a transaction or snapshot read was given up and has left nothing behind, so it is safe to repeat it. The
+ * Signals that a transaction or snapshot read was aborted without any effect, so it is safe to repeat. The
  * {@link #reason} is {@link Reason#TIMED_OUT} if it took too long, {@link Reason#TOO_LONG} if it is too large, and
- * {@link Reason#LIMIT_REACHED} if a member's heap is full. A conflict is no reason: the store retries those.
+ * {@link Reason#LIMIT_REACHED} if a member's heap is full. A conflict does not cause this exception, because the store
+ * retries after conflicts.
  */
 public final class TransactionAbortedException extends SynodException
 {

@@ -31,11 +31,11 @@ import io.synod.transactions.protocol.Wire;
 @SuppressWarnings("FutureReturnValueIgnored")
 final class TransactionRun<T> implements Run<T>
 {
-    /** Leaves room for the header in a query. */
+    /** The maximum length of a read check, which leaves space for the query's header. */
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
-    /** An attempt that waits for a partition without a quorum must not keep its claims for long. */
+    /** Limits claim renewals, so that an attempt that waits for a partition without a quorum soon loses its claims. */
     private static final int MAX_RENEWALS = 8;
-    /** About as long as claims last with all their renewals. */
+    /** About how long claims last, including all their renewals. */
     private static final long MAX_CLAIMED_NS = 5_000_000_000L;
     private static final PartitionVerdict STALE = new PartitionVerdict(Verdict.STALE, Wire.NOBODY);
 
@@ -58,7 +58,7 @@ final class TransactionRun<T> implements Run<T>
     private Commit inDoubt;
     private long watchKey;
     private long attemptNs;
-    /** Whether the function last took longer than claims can protect it. */
+    /** Whether the function's last execution took longer than its claims can last. */
     private volatile boolean isSlow;
     private T value;
     private Throwable thrownByFunction;
@@ -154,7 +154,10 @@ final class TransactionRun<T> implements Run<T>
         return part.reads().stream().mapToInt(ReadMark::length).sum() <= MAX_CHECK_LENGTH;
     }
 
-    /** All reads have ended before any check begins, so there is an instant at which all were valid. */
+    /**
+     * Validates the reads without a commit. All reads have finished before any check begins, so there is an instant at
+     * which all were valid.
+     */
     private Void check(final List<TxnPart> parts)
     {
         return then(StoreClient.all(parts.stream().map(part ->
@@ -173,7 +176,7 @@ final class TransactionRun<T> implements Run<T>
         });
     }
 
-    /** The coordinator is a partition with writes, chosen so that the work spreads over all of them. */
+    /** Sends the commit. The coordinator is one of the partitions with writes, chosen so as to spread the load. */
     private Void commit(final List<TxnPart> parts)
     {
         int first = Math.floorMod(Long.hashCode(watchKey * 0x9e3779b97f4a7c15L), parts.size());
@@ -198,7 +201,7 @@ final class TransactionRun<T> implements Run<T>
 
     private Void onRuling(final Commit commit, final List<TxnPart> parts, final PartitionVerdict ruling)
     {
-        // An attempt without writes can be repeated whatever has become of it.
+        // An attempt without writes can be retried whatever its outcome was.
         if (ruling.verdict() == Verdict.UNKNOWN && !attempt.isReadOnly())
         {
             stop(Reason.UNKNOWN_OUTCOME, "its coordinator no longer has a record of it", null);
@@ -214,7 +217,7 @@ final class TransactionRun<T> implements Run<T>
                 return cleanUp(List.of());
             }
             inDoubt = null;
-            // From here on, a timeout must not call a committed transaction aborted.
+            // From here on, a timeout must not report a committed transaction as aborted.
             isStopped = ruling.verdict() == Verdict.OK;
         }
         commit.onSeen();
@@ -248,7 +251,10 @@ final class TransactionRun<T> implements Run<T>
         });
     }
 
-    /** The claims of a slow function would stall other transactions, and still expire before it commits. */
+    /**
+     * Waits before the next attempt. A slow function only backs off, because its claims would stall other transactions,
+     * and still expire before it commits.
+     */
     private CompletableFuture<?> awaitTurn()
     {
         if (isSlow)
@@ -310,7 +316,10 @@ final class TransactionRun<T> implements Run<T>
         return null;
     }
 
-    /** After a drop or a restore, the next attempt finds the keys' present partition, or reports the gap. */
+    /**
+     * Whether a failure allows another attempt. After a drop or a restore, the next attempt finds the keys' current
+     * partition, or reports the gap.
+     */
     private synchronized boolean mayStartAgain(final Throwable cause)
     {
         final boolean wasNotSent = inDoubt == null || cause instanceof TransactionAbortedException;

@@ -22,8 +22,8 @@ import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.Span;
 
 /**
- * The changes of an attempt. A key has at most one write or add. An add is kept only for a key whose value the attempt
- * does not know, so none lies in a deleted range.
+ * The buffered changes of an attempt. A key has at most one write or add. An add is kept only if the attempt does not
+ * know the key's value, so no add lies in a deleted range.
  */
 final class WriteBuffer
 {

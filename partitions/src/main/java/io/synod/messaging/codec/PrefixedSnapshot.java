@@ -7,7 +7,7 @@ import java.io.OutputStream;
 import io.synod.ReplicatedStateMachine;
 import io.synod.support.FieldWriter;
 
-/** The snapshot of a state machine that wraps another: its own state, and then the other's. */
+/** The snapshot of a state machine that wraps another: the wrapper's state, followed by the inner machine's. */
 public record PrefixedSnapshot(FieldWriter prefix, ReplicatedStateMachine.Snapshot rest)
     implements ReplicatedStateMachine.Snapshot
 {

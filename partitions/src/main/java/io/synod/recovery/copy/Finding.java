@@ -16,7 +16,7 @@ public record Finding(Kind kind, String subject, String text)
     {
         /** A transaction was applied in some partitions, and its writes to others are lost. */
         PARTIAL,
-        /** One log has effects whose cause another has lost, or the reverse. They cannot be named one by one. */
+        /** One log has effects whose cause another log has lost, or the reverse. They cannot be listed individually. */
         GAP,
         /** A check was not possible. */
         UNCHECKED,

@@ -13,10 +13,15 @@ public interface LogCopy
 
     LogOptions options();
 
-    /** The last command that the survivor had, without those of {@link #append}; 0 if there is none. */
+    /**
+     * The sequence of the survivor's last command, not counting commands added by {@link #append}; 0 if there is none.
+     */
     long lastSequence();
 
-    /** Passes a snapshot and the commands after it to a new state machine, without those of {@link #append}. */
+    /**
+     * Applies a snapshot and the commands after it to a new state machine. Commands added by {@link #append} are left
+     * out.
+     */
     void replay(ReplicatedStateMachine machine);
 
     /** Adds a command to the end of the copy. Every restored replica applies it before the cluster's first entry. */

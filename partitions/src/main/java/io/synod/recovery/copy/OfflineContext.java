@@ -67,6 +67,6 @@ public record OfflineContext(LogCopy copy) implements MachineContext
     @Override
     public void onClose(final Runnable action)
     {
-        // The state machine lives until the command exits.
+        // The state machine is used until the process exits.
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the repairs of a recovery work on, and what they report.
- * <p>
+ * The log copies that a recovery repairs, and the findings that it reports.
+ *
  * May import: the API of the node.
  */
 @Internal

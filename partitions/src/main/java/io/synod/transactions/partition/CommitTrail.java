@@ -10,14 +10,14 @@ import java.util.List;
 import io.synod.transactions.protocol.Progress;
 
 /**
- * The transactions across partitions that have committed here most recently. A snapshot read needs them only for the
- * few round trips in which it opens. They are not part of the replicated state, and only queries use them.
+ * The most recent cross-partition transactions that have committed here. A snapshot read needs them only during the few
+ * round trips that it takes to open. They are not part of the replicated state, and only queries use them.
  */
 final class CommitTrail
 {
-    /** The limit of the traces' encoded length. They take about twice as much heap. */
+    /** The maximum encoded length of all traces. They need about twice as much heap. */
     private static final int MAX_LENGTH = 512 << 10;
-    /** Leaves room in a reply for the other fields. */
+    /** Leaves space for a reply's other fields. */
     private static final int MAX_REPLY_LENGTH = 1_000_000;
     private static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -39,7 +39,7 @@ final class CommitTrail
         txn.revisionBefore = revision;
     }
 
-    /** The revision is 0 if the transaction has changed nothing here. */
+    /** Records a commit. {@code revision} is 0 if the transaction changed nothing here. */
     void onCommitted(final Prepared txn, final long revision)
     {
         final Progress.Trace trace = traceOf(txn, ++position, revision);
@@ -85,7 +85,7 @@ final class CommitTrail
         return 2L * length;
     }
 
-    /** The state was replaced by a snapshot. */
+    /** Called when a snapshot has replaced the state. */
     void clear()
     {
         commits.clear();

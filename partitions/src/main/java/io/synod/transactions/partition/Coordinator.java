@@ -16,7 +16,7 @@ import io.synod.transactions.protocol.Wire;
  */
 final class Coordinator
 {
-    /** A participant that has not voted by then has probably lost its quorum. */
+    /** A participant that has not voted within this time has probably lost its quorum. */
     static final long VOTE_TIMEOUT_NS = 3_000_000_000L;
 
     private final LockTable locks;
@@ -90,7 +90,10 @@ final class Coordinator
         return own(Verdict.PENDING);
     }
 
-    /** A vote that comes after an abort needs no reply: the abort was sent after the prepare, and arrives after it. */
+    /**
+     * Handles a vote. A vote that arrives after an abort needs no reply, because the abort was sent after the prepare,
+     * and reaches the participant after it.
+     */
     void onVote(final int from, final Stamp id, final Verdict vote)
     {
         final Prepared txn = locks.get(id);

@@ -16,18 +16,18 @@ import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.ReadPoint;
 
 /**
- * Keeps old versions for snapshot reads, for a time and within a part of the free heap. A replica does so only after it
- * has served such a read, so a reader needs no command, and a store without readers needs no more heap.
+ * Retains old versions for snapshot reads, limited by time and by a share of the free heap. A replica starts to do so
+ * when it first serves such a read. So a reader needs no command, and a store without readers needs no extra heap.
  */
 final class KeyHistory
 {
     private static final int SAMPLES = 64;
-    /** The history may take this fraction of the heap that the node's state machines leave unused. */
+    /** The history may use one part in this many of the heap that the node's state machines leave unused. */
     private static final int HEAP_PARTS = 8;
-    /** A recovery or a simulation has no budget for the heap. */
+    /** The size limit in a recovery or a simulation, which have no heap budget. */
     private static final long BYTES_WITHOUT_MEMBER = 8L << 20;
 
-    /** All changes up to the revision were made by the time. */
+    /** Records that all changes up to {@code revision} had happened by {@code timeNs}. */
     private static final class Sample
     {
         private final long firstNs;

@@ -10,7 +10,7 @@ import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 
-/** The prepared transactions, oldest first. Each lookup visits them all, so their number is limited. */
+/** The prepared transactions, oldest first. Each lookup scans all of them, so their number is limited. */
 final class LockTable
 {
     private static final int MAX_PREPARED = 1024;
@@ -37,7 +37,7 @@ final class LockTable
         return byId.get(id);
     }
 
-    /** Returns the oldest transaction whose locks are in the way; null if there is none. */
+    /** Returns the oldest transaction whose locks conflict with the footprint; null if there is none. */
     Prepared blockerOf(final Footprint footprint)
     {
         for (final Prepared txn : byId.values())

@@ -19,7 +19,7 @@ final class OutcomeTable
 {
     private static final long ACCEPT_NS = 60_000_000_000L;
     private static final long KEEP_NS = 10 * ACCEPT_NS;
-    /** Bounds the time that one command takes. */
+    /** The maximum number of outcomes that one command expires, which bounds its duration. */
     private static final int EXPIRED_AT_ONCE = 16;
 
     private final NavigableMap<Stamp, PartitionVerdict> byId = new TreeMap<>();

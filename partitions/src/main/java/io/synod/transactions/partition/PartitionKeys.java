@@ -23,7 +23,9 @@ final class PartitionKeys
     private static final long HISTORY_BYTES = 4L << 20;
 
     final Keyspace keyspace;
-    /** Null until a split hands one over. The keyspace may have keys outside it, which are being moved. */
+    /**
+     * The owned span; null until a split assigns one. The keyspace may also have keys outside it that are being moved.
+     */
     Span span;
     /** The partition that starts at the span's limit. */
     int next = Wire.NOBODY;
@@ -65,14 +67,16 @@ final class PartitionKeys
         return true;
     }
 
-    /** Returns whether a span that looks unchanged may have been different in the meantime. */
+    /** Returns whether a span that looks unchanged since a read may have changed and then changed back. */
     boolean mayHaveChangedBack(final ReadMark mark)
     {
         return restoredAt > mark.atRevision() ||
             lastDeletion > mark.atRevision() && !(mark.count() == 1 && mark.span().isSingleKey());
     }
 
-    /** Returns why the range deletes or adds of a part cannot be applied. Locks keep the answer true until then. */
+    /**
+     * Checks whether a part's range deletes and adds can be applied. Its locks keep the result valid until the commit.
+     */
     Verdict judgeChanges(final TxnPart part)
     {
         count = 0;
@@ -147,10 +151,7 @@ final class PartitionKeys
         lastDeletion = keyspace.revision();
     }
 
-    /**
-     * Records the restore, because it can reset a key to a version that a transaction has read before it was
-     * overwritten.
-     */
+    /** Records a restore, because it can reset an overwritten key to the version that a transaction had read. */
     void onRestored()
     {
         restoredAt = keyspace.revision();

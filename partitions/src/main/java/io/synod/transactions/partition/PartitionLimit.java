@@ -26,7 +26,7 @@ final class PartitionLimit extends ShareLimit
     private final Keyspace keyspace;
     private final KeyHistory history;
     private final CommitTrail trail;
-    /** The names of all partitions of the store begin with it. */
+    /** The common prefix of the names of the store's partitions. */
     private final String prefix;
     private volatile String waiting;
     private boolean hasReported;
@@ -51,7 +51,7 @@ final class PartitionLimit extends ShareLimit
         history.onRead(share());
     }
 
-    /** Publishes the memory of the keys, and of the history that is compacted but not yet freed. */
+    /** Publishes the heap usage of the keys, and of the history that is compacted but not yet freed. */
     void onChanged()
     {
         share().onUsed(keyspace.heapBytes());
@@ -114,7 +114,10 @@ final class PartitionLimit extends ShareLimit
             " ...'", refusals);
     }
 
-    /** The coordinator passes the parts of a transaction on with a member's rights. */
+    /**
+     * Checks the client's rights for every partition of a commit, because the coordinator forwards the parts with a
+     * member's rights.
+     */
     private boolean mayWriteToAll(final Predicate<String> targets, final FieldReader commit)
     {
         try

@@ -205,7 +205,9 @@ final class PartitionMachine implements MessagingMachine
         endStep(hadLocks, timeNs);
     }
 
-    /** The split ends first, because releasing the last lock would start its copy. */
+    /**
+     * Applies a recovery's order. The split is cancelled first, because releasing the last lock would start its copy.
+     */
     private void recover(final RecoveryOrder order)
     {
         splitter.cancel();
@@ -216,7 +218,7 @@ final class PartitionMachine implements MessagingMachine
         splitter.own(order.span(), order.next());
     }
 
-    /** A partition without locks has no timer, so that its log can be idle. */
+    /** Updates the lock timer. A partition without locks has no timer, so that its log can be idle. */
     private void endStep(final boolean hadLocks, final long timeNs)
     {
         if (hadLocks && locks.isEmpty())

@@ -18,17 +18,20 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 
 /**
- * Serves reads. Those of the present state wait for prepared writes, because a client may hear that a transaction has
- * committed before this partition does.
+ * Serves a partition's reads. Reads of the current state wait for prepared writes, because a client may learn that a
+ * transaction has committed before this partition does.
  */
 record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
 {
     private static final int PAGE_LENGTH = 256 << 10;
     private static final int PAGE_KEYS = 4096;
-    /** Writers wait while a page is read, so a long scan takes smaller ones. */
+    /** Writers wait while a page is read, so snapshot reads, which may be long scans, use smaller pages. */
     private static final int SNAPSHOT_PAGE_KEYS = 512;
     private static final int MAX_DESCRIBED = 100;
-    /** Far longer than a transaction holds its locks while all its partitions have leaders. */
+    /**
+     * A lock this old counts as stuck. That is far longer than a transaction holds its locks while all its partitions
+     * have leaders.
+     */
     private static final long STUCK_NS = 1_000_000_000L;
 
     /** The keys that one reply holds, and the part of the wanted span that they cover. */
@@ -50,7 +53,7 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
             this.isReverse = isReverse;
         }
 
-        /** Takes a key's value, or null if it has none. Returns false once the page is full. */
+        /** Adds a key; {@code value} is null if the key has none. Returns false once the page is full. */
         private boolean add(final byte[] key, final KeyValue value, final int mostVisited)
         {
             if (value != null)
@@ -80,7 +83,7 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
         }
     }
 
-    /** Reads from the end of the span at which the page starts, as far as this partition has the keys. */
+    /** Fills a page from the current state, in the page's direction, as far as this partition owns the keys. */
     Verdict read(final Page page)
     {
         final Span wanted = page.covered;
@@ -104,7 +107,10 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
         return locks.blockerOf(Footprint.reading(covered)) == null ? Verdict.OK : Verdict.PENDING;
     }
 
-    /** The history also has the keys that a split has taken since, so the present span does not matter. */
+    /**
+     * Fills a page as of a read point. The history also has the keys that a split has since moved away, so the current
+     * span does not matter.
+     */
     Verdict readAt(final Page page, final ReadPoint point)
     {
         if (point.restoredAt() != keys.restoredAt() || point.revision() > keys.keyspace.revision())

@@ -81,10 +81,13 @@ final class SplitRepair
         }
     }
 
-    /** The source has deleted the keys, but its replay has shown the messages that carried them. */
+    /**
+     * Completes a split. The source has deleted the keys, but its replay has recovered the messages that carried them.
+     */
     private void handOver(final PartitionCopy source, final PartitionCopy heir)
     {
-        // The log that names the heir may have received that name from the source.
+        // Search all links, because the partition that refers to the heir may have inherited that reference from the
+        // source.
         final MessageLink link = store.values().stream().map(partition -> partition.links.get(heir.number))
             .filter(found -> found != null && found.missed().stream().anyMatch(message -> message[0] == Wire.HAND_OVER))
             .findFirst().orElse(null);
@@ -94,7 +97,7 @@ final class SplitRepair
             final int kind = in.readByte();
             if (kind == Wire.KEYS || kind == Wire.HAND_OVER)
             {
-                // The heir may have lost the offer too, and ignores a second one.
+                // The heir may have lost the offer too. If not, it ignores this second one.
                 MessageLinks.inject(heir.log, link.sender().name(), Wire.begin(Wire.OFFER).toBytes());
                 MessageLinks.inject(heir.log, link.sender().name(), message);
             }

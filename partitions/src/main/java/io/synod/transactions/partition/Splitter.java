@@ -180,14 +180,17 @@ final class Splitter
         sweep();
     }
 
-    /** Gives up the split of which this partition is the source. */
+    /** Cancels the split of which this partition is the source. */
     void cancel()
     {
         phase = NONE;
         target = Wire.NOBODY;
     }
 
-    /** Takes the span that a recovery has assigned, and deletes the keys outside it. Null makes it unused again. */
+    /**
+     * Adopts the span that a recovery has assigned, and deletes the keys outside it. A null span makes the partition
+     * unused again.
+     */
     void own(final Span span, final int next)
     {
         final boolean isSmaller = span != null && span.limit() != null &&

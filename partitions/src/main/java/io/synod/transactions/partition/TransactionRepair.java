@@ -24,8 +24,9 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Decides the open transactions of a store. One commits if any partition has its decision to commit, and else aborts.
- * A decision that not all partitions have is a missed message or an orphan of some {@link MessageLink}.
+ * Decides the open transactions of a store. A transaction commits if any partition has the decision to commit it, and
+ * aborts otherwise. A decision that only some partitions have shows up as a missed message or an orphan in a
+ * {@link MessageLink}.
  */
 final class TransactionRepair
 {
@@ -38,7 +39,7 @@ final class TransactionRepair
         private final Set<Integer> involved = new TreeSet<>();
         private final Set<Integer> prepared = new TreeSet<>();
         private final Set<Integer> applied = new HashSet<>();
-        /** The writes of the prepares that partitions have missed. */
+        /** By partition, the writes in the prepare messages that it has missed. */
         private final Map<Integer, TxnPart> writes = new TreeMap<>();
 
         private Evidence(final int coordinator)
@@ -110,7 +111,10 @@ final class TransactionRepair
         }
     }
 
-    /** A coordinator without a copy has no links. */
+    /**
+     * Finds a coordinator's decisions in the participants' logs. This is needed if the coordinator has no surviving
+     * copy, and therefore no links.
+     */
     private void readDecisionsOf(final int coordinator)
     {
         store.values().forEach(partition -> MessageLinks.forEachApplied(
@@ -169,7 +173,10 @@ final class TransactionRepair
         }
     }
 
-    /** Returns an empty text if the partition only had reads, or keys that a later split has saved. */
+    /**
+     * Describes a partition's lost writes. Returns an empty text if the transaction only read there, or wrote only keys
+     * that a later split has moved elsewhere.
+     */
     private String describeLoss(final int number, final TxnPart part)
     {
         if (part == null)

@@ -14,8 +14,10 @@ import io.synod.support.FieldWriter;
  * @param next        the partition that starts at the span's limit, or {@link Wire#NOBODY}.
  * @param splitTarget the partition to which it is moving keys, or {@link Wire#NOBODY}.
  * @param open        the oldest transactions that hold locks here.
- * @param isUnused    whether no split has ever offered it keys. Release 0.1.0 does not report this, so it is false.
- * @param isMoving    whether the split's target has accepted, so that the split cannot be given up. False from 0.1.0.
+ * @param isUnused    whether no split has ever offered it keys. Always false from release 0.1.0, which does not report
+ *                    it.
+ * @param isMoving    whether the split's target has accepted, so that the split cannot be cancelled. Always false from
+ *                    release 0.1.0.
  */
 public record Description(
     Span span, int next, int splitTarget, long keys, long bytes, List<Open> open, boolean isUnused, boolean isMoving)

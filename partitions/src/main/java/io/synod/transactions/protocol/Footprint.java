@@ -20,7 +20,7 @@ public final class Footprint
     private final List<Span> reads;
     private final List<Span> writes;
     private final List<Span> adds;
-    /** A bit for each key's hash, or all bits for a range. Most comparisons need nothing else. */
+    /** Filters with one bit set for each key's hash, and all bits set for a range. They settle most comparisons. */
     private final long readBits;
     private final long writeBits;
     private final long addBits;

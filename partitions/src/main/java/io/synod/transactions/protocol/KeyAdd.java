@@ -13,7 +13,7 @@ public record KeyAdd(byte[] key, long delta)
 {
     private static final int MAX_DIGITS = 20;
 
-    /** Returns whether one can add to a value. Null is a missing key, and counts as 0. */
+    /** Returns whether a value is a number that can be added to. Null means a missing key, and counts as 0. */
     public static boolean isNumber(final byte[] value)
     {
         if (value != null && value.length > MAX_DIGITS)

@@ -8,17 +8,17 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * How far a partition is, and what has happened there to transactions that span several partitions.
+ * A partition's progress, and the state of its cross-partition transactions.
  *
  * @param span       its keys; null until a split has handed them over.
  * @param next       the partition that starts at the span's limit, or {@link Wire#NOBODY}.
  * @param restoredAt the revision of its last restore from a backup.
- * @param sequence   of the last command that it has applied.
+ * @param sequence   the sequence of the last command that it has applied.
  * @param traces     the transactions that have committed after the sequence in the query, and the prepared ones.
  */
 public record Progress(Span span, int next, long restoredAt, long sequence, long revision, List<Trace> traces)
 {
-    /** A command may deliver many messages, which the low bits of a position count. */
+    /** The number of low bits of a position, which count the messages that one command delivers. */
     private static final int STEP_BITS = 20;
 
     /**

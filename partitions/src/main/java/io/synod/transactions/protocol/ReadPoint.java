@@ -11,11 +11,12 @@ import io.synod.support.FieldWriter;
  *
  * @param restoredAt the revision of the partition's last restore from a backup.
  * @param revision   all changes up to this revision are visible.
- * @param later      further visible revisions, in ascending order. Their transactions held their locks at that one.
+ * @param later      further visible revisions, in ascending order. Their transactions already held their locks at
+ *                   {@code revision}.
  */
 public record ReadPoint(long restoredAt, long revision, List<Long> later)
 {
-    /** Distances keep the query short, even with a revision for each lock. */
+    /** Writes the later revisions as differences, which keeps the query short even with a revision for each lock. */
     public void write(final FieldWriter out)
     {
         out.writeLong(restoredAt).writeLong(revision)

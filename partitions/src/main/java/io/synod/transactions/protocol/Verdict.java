@@ -13,11 +13,11 @@ public enum Verdict
     OK,
     /** Not decided yet: ask again. */
     PENDING,
-    /** What was read has changed, or a lock or an older claim is in the way. */
+    /** The data that was read has changed, or a lock or an older claim conflicts. */
     CONFLICT,
     /** The partition does not have these keys. */
     MOVED,
-    /** A split or a backup is in progress, or too much work is open. */
+    /** A split or a backup is in progress, or too much work is pending. */
     BUSY,
     /** The stamp's time is too far from the coordinator's. */
     STALE,
@@ -31,7 +31,7 @@ public enum Verdict
     UNKNOWN,
     /** A check without locks cannot tell whether a key was created and deleted since the read. */
     UNSURE,
-    /** A lock in the way is so old that its coordinator or another participant has probably lost its quorum. */
+    /** A conflicting lock is so old that its coordinator or another participant has probably lost its quorum. */
     STUCK,
     /** The request is malformed. A text follows. */
     MALFORMED,

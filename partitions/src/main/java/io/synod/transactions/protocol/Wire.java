@@ -17,15 +17,19 @@ public final class Wire
     public static final int NOBODY = -1;
     public static final int MAX_PARTITIONS = 4096;
     /**
-     * The most bytes of the keys and values that a transaction writes, and of the bounds of the spans that it reads.
+     * The maximum total length of the keys and values that a transaction writes, and of the bounds of the spans that it
+     * reads.
      */
     public static final int MAX_TXN_LENGTH = 256 << 10;
     /** The longest {@link #COMMIT}: a transaction, the headers of its parts, and the ids of the outcomes to delete. */
     public static final int MAX_COMMIT_LENGTH = MAX_TXN_LENGTH + (64 << 10);
     public static final int MAX_CLAIM_LENGTH = 32 << 10;
-    /** The most keys that a transaction's range deletes may remove from one partition. One command removes them all. */
+    /**
+     * The maximum number of keys that a transaction's range deletes may remove from one partition. It is limited
+     * because one command removes them all.
+     */
     public static final int MAX_KEYS_CLEARED = 100_000;
-    /** Stands in place of a list's length before fields that release 0.1.0 cannot read. */
+    /** Written in place of a list's length, to introduce fields that release 0.1.0 cannot read. */
     public static final int EXTENDED = -1;
 
     /** Command: id, ticket, ids whose outcomes the client has seen, parts. The first part is the coordinator's. */
@@ -42,7 +46,7 @@ public final class Wire
     public static final int HEAP_FULL = 0x65;
     /** Replaces a command that the client may not send: text. */
     public static final int FORBIDDEN = 0x66;
-    /** Query: span, most keys. Returns the keys, and a mark for the part of the span that they cover. */
+    /** Query: span, maximum number of keys. Returns the keys, and a mark for the part of the span that they cover. */
     public static final int READ = 0x70;
     /** Query: whether it is the transaction's only part, part. */
     public static final int CHECK = 0x71;
@@ -54,7 +58,10 @@ public final class Wire
     public static final int DESCRIBE = 0x74;
     /** Query: like {@link #READ}, in descending order. */
     public static final int READ_BACK = 0x75;
-    /** Query: span, most keys, whether in descending order, {@link ReadPoint}. Never waits; returns as a read does. */
+    /**
+     * Query: span, maximum number of keys, whether in descending order, {@link ReadPoint}. Returns the same as
+     * {@link #READ}, but never waits.
+     */
     public static final int READ_AT = 0x76;
     /** Query: the sequence after which to list commits, or -1 for no transactions. Returns a {@link Progress}. */
     public static final int PROGRESS = 0x77;
