@@ -138,7 +138,7 @@ final class Access implements ServerInterceptor
     CompletableFuture<Rights> nearestRights()
     {
         final Caller caller = caller();
-        // A member that lags may not have the key of the gateway that has just issued the token.
+        // A lagging member may not yet have the public key of the gateway that has just issued the token.
         return nearest().thenApply(users -> rightsOf(caller, users)).exceptionallyCompose(ex ->
             Status.fromThrowable(ex).getCode() == Status.Code.UNAUTHENTICATED ? rightsNearby(caller) :
                 CompletableFuture.failedFuture(ex));
@@ -169,7 +169,7 @@ final class Access implements ServerInterceptor
     {
         final Known now = known;
         return now.isTrusted(TRUST_NS) ? CompletableFuture.completedFuture(now.users()) :
-            // That member may lag behind the cached users.
+            // The nearest member may lag behind the cached users.
             read(now, Consistency.LOCAL).thenApply(found -> found.users().orNewer(known.users()));
     }
 
@@ -326,7 +326,7 @@ final class Access implements ServerInterceptor
                 CompletableFuture.completedFuture(null));
     }
 
-    /** Refuses the first user or role unless all members run a release that can store it. */
+    /** Rejects the creation of the first user or role unless all members run a release that can store it. */
     private CompletableFuture<Void> checkMembers(final Known now)
     {
         return now.users().toBytes().length > 0 ? CompletableFuture.completedFuture(null) :
@@ -341,8 +341,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Requires write permission on all keys of these leases. Keys expire with their lease, so a client needs that to
-     * revoke it, renew it or attach a key to it.
+     * Requires write permission on all keys of these leases. Keys expire with their lease, so a client needs that
+     * permission to revoke or renew a lease, or to attach a key to it.
      */
     CompletableFuture<Void> checkLeases(final Rights rights, final Collection<Long> leases)
     {

@@ -56,7 +56,7 @@ import io.grpc.stub.StreamObserver;
 /** etcd's Auth service: manages users, roles and key permissions. */
 final class AuthService extends AuthGrpc.AuthImplBase
 {
-    /** Numbers of fields in user requests that the generated messages lack. */
+    /** The field numbers in user requests that the generated messages lack. */
     private static final int OPTIONS_FIELD = 3;
     private static final int NO_PASSWORD_FIELD = 1;
     private static final int ADDED_HASH_FIELD = 4;
@@ -95,7 +95,10 @@ final class AuthService extends AuthGrpc.AuthImplBase
             () -> access.change(caller, change).thenApply(users -> answer.apply(headers.now())));
     }
 
-    /** Hashes the password here, so it is never replicated. Checks permissions first, because hashing is slow. */
+    /**
+     * Hashes the password in the gateway, so that it is never replicated. Permissions are checked first, because
+     * hashing is slow.
+     */
     private <T> void changeWithPassword(
         final StreamObserver<T> observer,
         final Supplier<CompletableFuture<ByteString>> hash,

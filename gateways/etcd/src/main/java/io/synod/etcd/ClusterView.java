@@ -108,7 +108,10 @@ public final class ClusterView
         return ballot == Ballot.NONE ? config == null ? 1 : 0 : numberOf(Ballot.memberId(ballot));
     }
 
-    /** Whether the local member knows a leader. Always true on a client, which finds the leader automatically. */
+    /**
+     * Whether the local member knows a leader. Always true for a gateway on a client, which finds the leader
+     * automatically.
+     */
     boolean hasLeader()
     {
         return node == null || node.leaderBallot() != Ballot.NONE;

@@ -84,7 +84,7 @@ final class LockQueue
         return name.concat(ByteString.copyFromUtf8("/"));
     }
 
-    /** The digit zero is the character after the slash. */
+    /** Returns the exclusive upper bound of a queue's keys. The digit zero is the character after the slash. */
     private static ByteString keyLimit(final ByteString name)
     {
         return name.concat(ByteString.copyFromUtf8("0"));
@@ -106,7 +106,10 @@ final class LockQueue
         });
     }
 
-    /** Changing a waiter's key also needs read permission, because the outcome of the condition reveals its state. */
+    /**
+     * Checks that the caller may change a waiter's key. That also needs read permission, because the outcome of the
+     * condition reveals the key's state.
+     */
     private CompletableFuture<Void> checkHolder(final ByteString key, final long lease)
     {
         return access.rights().thenCompose(rights ->
@@ -118,8 +121,9 @@ final class LockQueue
     }
 
     /**
-     * Appends a waiter to a queue, or finds the lease's existing one. That waiter may come from a call to another
-     * gateway that never responded. Its key is therefore rewritten, so that a late cancellation there cannot delete it.
+     * Appends a waiter to a queue, or finds the lease's existing waiter. An existing waiter may come from a call to
+     * another gateway that never responded. Its key is therefore rewritten, so that a late cancellation at that gateway
+     * cannot delete it.
      */
     CompletableFuture<Waiter> enter(
         final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> givenUp)

@@ -10,7 +10,7 @@ import io.synod.store.Store;
 /** Raises the store's value limit to etcd's on the first request that needs it, if all members support that. */
 final class LongValues
 {
-    /** The same as in etcd. */
+    /** The same request size limit as in etcd. */
     private static final int MAX_REQUEST_BYTES = 3 << 19;
 
     private final Store store;

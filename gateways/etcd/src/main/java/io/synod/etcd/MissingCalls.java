@@ -81,7 +81,7 @@ final class MissingCalls
         return method(AuthGrpc.SERVICE_NAME, STATUS);
     }
 
-    /** Its messages have no fields here, because the call is always refused. */
+    /** The Downgrade method. Its messages have no fields here, because the call is always refused. */
     static MethodDescriptor<DynamicMessage, DynamicMessage> downgrade()
     {
         return method(MaintenanceGrpc.SERVICE_NAME, DOWNGRADE);

@@ -59,7 +59,7 @@ final class Passwords
         this.thread = thread;
     }
 
-    /** The thread exits when idle, so the executor need not be closed. */
+    /** Creates the hashing executor. Its thread exits when idle, so it need not be closed. */
     static Executor newThread()
     {
         final ThreadPoolExecutor executor = new ThreadPoolExecutor(

@@ -16,7 +16,7 @@ import io.etcd.jetcd.api.TxnRequest;
 /** The validation that etcd applies to a request before it accesses any key. */
 final class RequestRules
 {
-    /** Applies to the longest of a transaction's three lists. Nested transactions get the remainder. */
+    /** The maximum length of the longest of a transaction's three lists. Nested transactions get what is left of it. */
     private static final int MAX_OPS = 128;
 
     /** Keys that a request deletes. */

@@ -70,7 +70,7 @@ final class Tokens
         }
     }
 
-    /** Makes a token for a user whose password was checked. */
+    /** Issues a token for a user whose password has been verified. */
     String issue(final Users users, final User user)
     {
         final String signed = String.join(".",

@@ -215,7 +215,7 @@ final class Users
             .sorted(Comparator.comparing(Permission::getKey, Ranges.ORDER)).toList();
     }
 
-    // Changes.
+    // The following methods return the next version.
 
     private Users next(final NavigableMap<String, User> newUsers, final NavigableMap<String, Role> newRoles)
     {

@@ -27,7 +27,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
     private static final Set<String> LINES = Set.of(
         LockGrpc.getLockMethod().getFullMethodName(), ElectionGrpc.getCampaignMethod().getFullMethodName());
 
-    /** For calls that require a leader. Longer than a failover takes. */
+    /** How long a call that requires a leader waits without one. This is longer than a failover takes. */
     private static final long SHORT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Answers.TIMEOUT_SECONDS);
 

@@ -24,7 +24,10 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
     private static final Attributes.Key<Connection> OF_TRANSPORT = Attributes.Key.create("synod-watch-order");
     private static final Context.Key<Connection> OF_CALL = Context.key("synod-watch-order");
 
-    /** Reads never wait: without a leader, a watch takes seconds to start, while serializable reads must work. */
+    /**
+     * The methods that are delayed. Reads are not: without a leader, a watch takes seconds to start, and serializable
+     * reads must work meanwhile.
+     */
     private static final Set<String> WRITES = Set.of(
         "Put", "DeleteRange", "Txn", "Compact", "LeaseRevoke", "Lock", "Unlock", "Campaign", "Proclaim", "Resign");
 
@@ -93,7 +96,10 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
             }
         }
 
-        /** Skips a call that has ended meanwhile, because its lock request would never leave the queue. */
+        /**
+         * Starts the delayed call, unless it has ended meanwhile. The lock request of an ended call would never leave
+         * its queue.
+         */
         private synchronized void startLate()
         {
             if (!isEnded)

@@ -44,7 +44,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     private final Map<Long, Watcher> watchers = new HashMap<>();
     /** Completes when the latest request has been handled. */
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-    /** The newest query for the start revision of new watches, and whether it still waits for the one before it. */
+    /**
+     * The newest query for the start revision of new watches, and whether it is still waiting for the previous query.
+     */
     private CompletableFuture<StoreStatus> revisionQuery = CompletableFuture.completedFuture(null);
     private volatile boolean isQueryWaiting;
     private long nextId;
@@ -88,7 +90,10 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         });
     }
 
-    /** Watches that arrive during a query share the next one, so a write waits for two queries at most. */
+    /**
+     * Requests a start revision. Watches that arrive during a query share the next one, so a write waits for at most
+     * two queries.
+     */
     private void queryRevision()
     {
         if (!isQueryWaiting)

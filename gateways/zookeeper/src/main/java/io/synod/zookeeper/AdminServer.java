@@ -18,8 +18,9 @@ import io.synod.http.PageServer;
 import io.synod.tree.Identity;
 
 /**
- * The {@link Reports} over HTTP, each at {@code /commands/NAME}. As in ZooKeeper, a caller proves an identity with the
- * header {@code Authorization: digest NAME:PASSWORD}. Its IP address does not count, because that may be a proxy's.
+ * Serves the {@link Reports} over HTTP, each at {@code /commands/NAME}. As in ZooKeeper, a caller authenticates with
+ * the header {@code Authorization: digest NAME:PASSWORD}. Its IP address is not used as an identity, because it may be
+ * a proxy's.
  */
 final class AdminServer implements AutoCloseable
 {

@@ -11,7 +11,7 @@ import io.synod.protocol.ConfigException;
 /** The allow list of four-letter words. It also applies to the corresponding commands of the admin server. */
 final class AllowedWords
 {
-    /** All of ZooKeeper's words, so that the list of a zoo.cfg can be used as it is. */
+    /** All of ZooKeeper's four-letter words, so that the list in a zoo.cfg can be used unchanged. */
     private static final List<String> KNOWN = List.of("conf", "cons", "crst", "dirs", "dump", "envi", "gtmk", "hash",
         "isro", "mntr", "ruok", "srst", "srvr", "stat", "stmk", "wchc", "wchp", "wchs");
 

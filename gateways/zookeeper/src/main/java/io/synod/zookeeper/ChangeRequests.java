@@ -94,8 +94,8 @@ final class ChangeRequests
             case PERSISTENT, SEQUENTIAL -> Lifetime.PERSISTENT;
             case EPHEMERAL, EPHEMERAL_SEQUENTIAL -> Lifetime.EPHEMERAL;
             case CONTAINER -> Lifetime.CONTAINER;
-            // An unknown mode becomes a TTL node without a TTL. The tree rejects that and uses up a zxid, like
-            // ZooKeeper.
+            // Treat an unknown mode as a TTL node without a TTL. The tree rejects it and consumes a zxid, as ZooKeeper
+            // does.
             default -> Lifetime.TTL;
         };
         final long ttlMs = mode == TTL || mode == TTL_SEQUENTIAL ? wantedTtlMs : 0;

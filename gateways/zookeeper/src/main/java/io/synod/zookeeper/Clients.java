@@ -25,7 +25,7 @@ final class Clients implements TreeChannel.Listener
      * If the members do not respond for this long, clients should move to another server before their sessions expire.
      */
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
-    /** How long handshakes may wait for a leader. An election takes less, so most clients do not notice one. */
+    /** How long handshakes may wait for a leader. An election takes less time, so most clients do not notice it. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final TreeChannel line;
@@ -39,7 +39,7 @@ final class Clients implements TreeChannel.Listener
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
     /** Connections with responses or events that were written but not flushed. */
     private final List<Connection> unsent = new ArrayList<>();
-    /** Connections whose next request must go to the members while the {@link TreeChannel} is full. They take turns. */
+    /** The connections that are waiting to send a request while the {@link TreeChannel} is full. They take turns. */
     private final Set<Connection> awaitingRoom = new LinkedHashSet<>();
     private final ClusterHealth cluster;
     /** When a leader was last known, or the gateway started. */
@@ -83,7 +83,7 @@ final class Clients implements TreeChannel.Listener
         return digests;
     }
 
-    /** Negotiates a session timeout: clamps the client's wish to the allowed range. */
+    /** Negotiates a session timeout by clamping the requested value to the allowed range. */
     int timeoutOf(final int wantedMs)
     {
         return Math.max(GatewayConfig.MIN_TIMEOUT_MS, Math.min(maxTimeoutMs, wantedMs));
@@ -127,7 +127,7 @@ final class Clients implements TreeChannel.Listener
         return cluster.hasLeader().getAsBoolean() && !isStalled();
     }
 
-    /** Whether a handshake that arrived at this time may start or keep waiting for the members. */
+    /** Whether a handshake that arrived at {@code sinceNs} may still start, or keep waiting for the members. */
     boolean allowsHandshake(final long sinceNs)
     {
         return !isStalled() && leaderlessNs() <= ELECTION_NS && clock.nanoTime() - sinceNs <= MAX_SILENCE_NS;
@@ -158,7 +158,7 @@ final class Clients implements TreeChannel.Listener
     /** Keeps the active sessions alive, and checks timeouts. Called every {@link #TOUCH_MS}. */
     void touch()
     {
-        // Only for statistics: a response catches up by itself.
+        // This only keeps the statistics current. Each response also calls catchUp().
         line.catchUp();
         all().forEach(Connection::onSecond);
         if (isStalled())
@@ -205,7 +205,10 @@ final class Clients implements TreeChannel.Listener
         }
     }
 
-    /** Steps were missed, so clients may have missed events. They reconnect and set their watches again. */
+    /**
+     * Closes all connections, because steps were missed and clients may have missed events. They reconnect and set
+     * their watches again.
+     */
     @Override
     public void onReplaced()
     {

@@ -5,9 +5,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
- * What a gateway can tell about the cluster without sending a command.
+ * What a gateway knows about the cluster without sending a command.
  *
- * @param isCurrent whether the local tree shows the changes of the last few seconds.
+ * @param isCurrent whether the local tree includes the changes of the last few seconds.
  * @param hasLeader whether the local member follows a live leader or is one; always true without a local member.
  * @param version   see {@link io.synod.tree.TreeMachine#clusterVersion}.
  */

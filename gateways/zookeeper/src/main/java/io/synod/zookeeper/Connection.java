@@ -28,9 +28,9 @@ import io.synod.tree.TreeView;
  * One client connection. Responses are sent in request order. A write goes to the members at once, and later requests
  * wait until this gateway has seen the write's step.
  * <p>
- * A request that was started is answered as soon as its turn comes, even if the client is not reading: later, the tree
- * would show writes that follow it. So memory is bounded by not starting requests, which then stay in the inbox and in
- * the socket.
+ * A started request is answered as soon as it is first in line, even if the client is not reading. Otherwise its
+ * response would include later writes. Memory is therefore bounded by not starting further requests, which stay in the
+ * inbox and in the socket.
  */
 final class Connection implements ReadRequests.Reader
 {
@@ -38,7 +38,8 @@ final class Connection implements ReadRequests.Reader
     private static final int MAX_REQUESTS = 1_000;
     private static final int MAX_REQUEST_BYTES = 4 << 20;
     /**
-     * No request is started while this many reads wait for writes: their responses may be large, and are built at once.
+     * No request is started while this many reads wait for writes, because their responses may be large, and are all
+     * built at the same time.
      */
     static final int MAX_WAITING_READS = 32;
     /** The socket is not read while the inbox uses this much heap. */
@@ -46,7 +47,10 @@ final class Connection implements ReadRequests.Reader
     private static final int FRAME_OVERHEAD = 32;
     /** Events cannot be delayed, so a client that leaves this many bytes unread is disconnected. */
     static final int MAX_UNSENT_BYTES = 64 << 20;
-    /** Every write carries all of the client's identities, so they must fit into a command with the longest request. */
+    /**
+     * The maximum total length of a client's identities. Every write carries all of them, so they must fit into one
+     * command together with the longest request.
+     */
     private static final int MAX_IDENTITY_LETTERS = 64 << 10;
     /** How long a client may take to send its handshake, and to read the last responses of a closing connection. */
     static final int PATIENCE_SECONDS = 10;
@@ -135,7 +139,10 @@ final class Connection implements ReadRequests.Reader
         return heard;
     }
 
-    /** Counts ticks instead of reading a clock, so that a pause of this process does not time a client out. */
+    /**
+     * Called once a second. Timeouts count these calls instead of reading a clock, so that a pause of this process does
+     * not time a client out.
+     */
     void onSecond()
     {
         if (secondsLeft > 0 && --secondsLeft == 0 || handshake != null && !clients.allowsHandshake(handshake.sinceNs()))
@@ -226,8 +233,8 @@ final class Connection implements ReadRequests.Reader
         }
         else if (handshake.isResuming() && knownStep == 0)
         {
-            // Send a request without effect first. An attach could be stuck in the queue of an isolated member, and
-            // would later take the session from the server to which the client has moved.
+            // Send a request without effect first. A command that resumes the session could get stuck in an isolated
+            // member's queue, and later take the session from the server that the client has moved to.
             line.send(TreeRequest::hello, step -> onMembersReached(step, frame));
         }
         else
@@ -239,7 +246,7 @@ final class Connection implements ReadRequests.Reader
     /** Closes the connection unless the handshake can continue after this step. */
     private boolean survives(final Applied step)
     {
-        // A client that has seen a later zxid than the members comes from another cluster.
+        // A client that has seen a later zxid than the members have must come from another cluster.
         if (step == null || isEnding || !channel.isActive() || step.view().zxid() < handshake.lastZxid() ||
             step.error() == TreeError.SESSION_MOVED)
         {
@@ -406,7 +413,7 @@ final class Connection implements ReadRequests.Reader
     {
         if (request.step != null && request.step.error() == TreeError.SESSION_MOVED)
         {
-            // An earlier write may be lost, or another connection has the session. A disconnect reports both.
+            // An earlier write may be lost, or another connection has the session. Both are reported by disconnecting.
             close();
             return;
         }
@@ -499,7 +506,7 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** The session has ended, or has moved to another connection. */
+    /** Called when the session has ended, or has moved to another connection. */
     void onSessionGone(final Applied step)
     {
         final Request first = requests.peek();
@@ -524,7 +531,7 @@ final class Connection implements ReadRequests.Reader
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // The close cannot be refused.
+    @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
     void close()
     {
         isEnding = true;

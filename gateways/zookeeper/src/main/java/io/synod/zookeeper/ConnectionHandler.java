@@ -96,14 +96,14 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {
-        // Stops processing requests, because a late read would leak a watch.
+        // Stop processing requests, because a late read would leak a watch.
         connection.close();
         clients.remove(connection);
     }
 
     /** Closes only this connection, after a network error or a bug. The client reconnects. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The close cannot be refused.
+    @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
         // Netty wraps TLS errors in a DecoderException.

@@ -18,7 +18,7 @@ final class ConnectionStats
     private long lastAnswerMs;
     private long lastLatencyMs;
 
-    /** Counts both for this connection and in {@code all}, the totals of the gateway. */
+    /** Creates statistics that are also added to {@code all}, the gateway's totals. */
     ConnectionStats(final SocketAddress address, final ServerCounts all)
     {
         this.address = String.valueOf(address);
@@ -71,7 +71,7 @@ final class ConnectionStats
         return figures;
     }
 
-    /** The traffic figures, and those of the session. */
+    /** The traffic figures and the session's figures. */
     Map<String, Object> all(final int queued, final long session, final int timeoutMs)
     {
         final Map<String, Object> figures = traffic(queued);

@@ -17,7 +17,7 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
     private static final Set<String> OF_SERVING =
         Set.of("conf", "cons", "crst", "dirs", "dump", "hash", "mntr", "srst", "srvr", "stat", "wchc", "wchp", "wchs");
 
-    /** The answer names only paths that a caller with these identities may see. */
+    /** Returns the response to a word. It includes only the paths that a caller with these identities may see. */
     String answer(final String word, final List<Identity> caller)
     {
         if (allowed.refuses(word))
@@ -33,7 +33,7 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
         {
             case "ruok" -> "imok";
             case "isro" -> clients.isServing() ? "rw" : "null";
-            // The trace mask: nothing is traced.
+            // The trace mask is 0, because nothing is traced.
             case "gtmk" -> "0";
             // Members compare their trees automatically, and a member that differs stops.
             case "hash" -> "";

@@ -18,7 +18,7 @@ final class FrameDecoder extends ByteToMessageDecoder
     private boolean hasWord;
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The close cannot be refused.
+    @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
     {
         if (hasWord)

@@ -13,10 +13,10 @@ import io.synod.protocol.ConfigException;
 /** The settings of a {@link ZooKeeperGateway}. Instances are immutable: each {@code with} method returns a copy. */
 public final class GatewayConfig
 {
-    /** The session timeouts of a ZooKeeper with the default tick time. */
+    /** ZooKeeper's session timeout limits with the default tick time. */
     static final int MIN_TIMEOUT_MS = 4_000;
     static final int DEFAULT_MAX_TIMEOUT_MS = 40_000;
-    /** The members sweep this often even if no gateway asks them to. */
+    /** The members delete emptied containers this often, even if no gateway asks them to. */
     static final Duration DEFAULT_CONTAINER_CHECK = Duration.ofMinutes(1);
     private static final Duration SHORTEST_CONTAINER_CHECK = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT = Duration.ofDays(24);

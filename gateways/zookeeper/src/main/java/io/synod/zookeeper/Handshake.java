@@ -34,7 +34,7 @@ record Handshake(long lastZxid, int timeoutMs, long session, byte[] password, bo
         return session != 0;
     }
 
-    /** The command that opens the session, or resumes it unless it has moved after {@code knownStep}. */
+    /** Returns the command that opens the session, or that resumes it unless it has moved after {@code knownStep}. */
     byte[] command(final TreeRequest.Origin origin, final long knownStep, final Upgrade upgrade)
     {
         final byte[] verifier = SessionPasswords.verifierOf(password);

@@ -32,7 +32,7 @@ final class OpCode
     static final int ADD_WATCH = 106;
     static final int WHO_AM_I = 107;
     static final int CLOSE_SESSION = -11;
-    /** Marks a failed result, and the end, of a {@code multi}. */
+    /** The opcode that marks a failed result in a {@code multi}, and also the end of the {@code multi}. */
     static final int ERROR = -1;
 
     /** The xids of messages that do not respond to a numbered request. */

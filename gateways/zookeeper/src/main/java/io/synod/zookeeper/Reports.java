@@ -26,8 +26,8 @@ final class Reports
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
     /**
-     * A report may have several names, and is listed by the first one. The last one is the four-letter word that has to
-     * be on the allow list. The content depends on the identities of the caller.
+     * A report may have several names. The first is used in listings, and the last is the four-letter word that must be
+     * on the allow list. The content depends on the caller's identities.
      */
     private record Report(List<String> names, Function<List<Identity>, Map<String, Object>> content)
     {
@@ -39,7 +39,7 @@ final class Reports
         private String word()
         {
             final String last = names.get(names.size() - 1);
-            // ZooKeeper has no four-letter word for the leader, but conf reveals the same addresses.
+            // ZooKeeper has no four-letter word for "leader", so use "conf", which reveals the same addresses.
             return last.equals("lead") ? "conf" : last;
         }
     }

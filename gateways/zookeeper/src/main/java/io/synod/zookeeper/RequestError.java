@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
-/** A request fails with one of ZooKeeper's error codes. */
+/** Signals that a request fails with one of ZooKeeper's error codes. */
 final class RequestError extends RuntimeException
 {
     static final int MARSHALLING_ERROR = -5;

@@ -54,7 +54,7 @@ final class ServerFacts
         return node == null ? "observer" : isAlone() ? "standalone" : leads() ? "leader" : "follower";
     }
 
-    /** The figures of {@code mntr} that only the servers of an ensemble have. Solr checks the leader's. */
+    /** The {@code mntr} figures that only the servers of an ensemble report. Solr checks the leader's figures. */
     Map<String, Object> ensemble()
     {
         final String role = role();

@@ -8,12 +8,12 @@ import io.synod.support.MessageDigests;
 
 /**
  * Keeps session passwords out of the log, and so out of snapshots and backups. The members get only a verifier, the
- * SHA-256 hash of the password, which they store and compare as opaque bytes. A client that presents a verifier has it
- * hashed again, so reading it is of no use.
+ * SHA-256 hash of the password, which they store and compare as opaque bytes. If a client presents a verifier as its
+ * password, the gateway hashes it again, so a stolen verifier is useless.
  * <p>
  * Gateways of release 0.0.3 pass passwords through unchanged, and their sessions must stay usable. A password therefore
- * starts with a fixed tag if it is to be hashed. The remaining 96 bits are random: ZooKeeper's C client has room for
- * exactly 16 bytes.
+ * starts with a fixed tag if it is to be hashed. Only the remaining 96 bits are random, because ZooKeeper's C client
+ * stores exactly 16 bytes.
  */
 final class SessionPasswords
 {
@@ -26,7 +26,7 @@ final class SessionPasswords
     {
     }
 
-    /** A password that only its client ever knows. */
+    /** Returns a new tagged password, which is never stored. */
     static byte[] newPassword()
     {
         final byte[] password = newPlainPassword();
@@ -34,7 +34,7 @@ final class SessionPasswords
         return password;
     }
 
-    /** A password that is stored as it is, so that a gateway of release 0.0.3 can resume the session. */
+    /** Returns a new password that is stored unhashed, so that a gateway of release 0.0.3 can resume the session. */
     static byte[] newPlainPassword()
     {
         final byte[] password = new byte[LENGTH];
@@ -42,7 +42,9 @@ final class SessionPasswords
         return password;
     }
 
-    /** What the members get in place of a password. It may be null, as clients can send that. */
+    /**
+     * Returns what the members get in place of a password. {@code password} may be null, because clients can send null.
+     */
     static byte[] verifierOf(final byte[] password)
     {
         if (password != null && password.length == LENGTH &&

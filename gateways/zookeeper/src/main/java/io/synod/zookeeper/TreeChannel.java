@@ -49,7 +49,7 @@ final class TreeChannel implements TreeFollower
 
     /** Limits the queued steps, because each keeps an old version of the tree in memory. */
     private static final int MAX_UNSEEN = 64;
-    /** Well below the 4,096 at which the log blocks the sender, because a few commands ignore this limit. */
+    /** Well below the 4,096 commands at which the log blocks the sender, because a few commands ignore this limit. */
     static final int MAX_PENDING = 3_000;
     static final int MAX_PENDING_BYTES = 16 << 20;
 
@@ -58,7 +58,7 @@ final class TreeChannel implements TreeFollower
     private final Listener listener;
     private final long sender = new SecureRandom().nextLong();
     private final Long2ObjectHashMap<Waiter> waiters = new Long2ObjectHashMap<>();
-    /** An empty element means that steps were missed. */
+    /** The steps that have not been processed yet. An empty element means that steps were missed. */
     private final Queue<Optional<Applied>> steps = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isDue = new AtomicBoolean();
     private volatile boolean isWatching;
@@ -211,7 +211,7 @@ final class TreeChannel implements TreeFollower
         }
         catch (final RejectedExecutionException ex)
         {
-            // The gateway was closed, and so are all connections.
+            // The gateway is closed, and so are all its connections.
         }
     }
 

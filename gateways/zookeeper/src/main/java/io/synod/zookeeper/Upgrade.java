@@ -9,7 +9,7 @@ enum Upgrade
     /** Some member has not been heard from since startup. */
     UNKNOWN,
 
-    /** There is such a member, and its gateway may have to resume any session. */
+    /** At least one member runs 0.0.3, and its gateway may have to resume any session. */
     IN_PROGRESS,
 
     /** All members run a later release. */

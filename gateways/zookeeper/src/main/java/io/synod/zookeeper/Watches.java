@@ -45,7 +45,7 @@ final class Watches
         children.add(path, watcher, WatchTable.PERSISTENT);
     }
 
-    /** A recursive watch gets the events of the descendants themselves, and no child events. */
+    /** Adds a recursive watch. It gets each descendant's own events, and no child events. */
     void watchAlwaysBelow(final String path, final Watcher watcher)
     {
         data.add(path, watcher, WatchTable.RECURSIVE);

@@ -258,7 +258,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         return MachineLog.of(node, TreeMachine.NAME).submitAsync(TreeRequest.hello(new TreeRequest.Origin(0, 0)))
             .thenAccept(answer ->
             {
-                // Any answer will do.
+                // Any response shows that the tree exists.
             });
     }
 

@@ -31,7 +31,10 @@ import io.synod.tree.TreeMachine;
 /** The etcd gateway of {@code synod node} and {@code synod etcd}. */
 public final class EtcdMemberGateway implements MemberGateway
 {
-    /** Silenced, because it logs every cancelled call. Without this reference, the JDK may collect it and its level. */
+    /**
+     * gRPC's logger, which is silenced because it logs every cancelled call. Without this reference, the logger could
+     * be garbage-collected, and would lose its level.
+     */
     private static final Logger GRPC_LOGGER = Logger.getLogger("io.grpc");
 
     private Map<Integer, String> clientUrls;

@@ -110,7 +110,10 @@ record UserImport(Channel channel, String endpoint)
             .addLengthDelimited(ByteString.copyFrom(Base64.getEncoder().encode(hashed.toByteArray()))).build()).build();
     }
 
-    /** Older versions of etcd stored permissions that start at the empty key, or that cover no key at all. */
+    /**
+     * Adds a role. Older versions of etcd may have stored permissions that start at the empty key, or that cover no key
+     * at all.
+     */
     private void add(final Role role)
     {
         final String name = role.getName().toStringUtf8();

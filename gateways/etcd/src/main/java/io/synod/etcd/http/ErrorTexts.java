@@ -4,8 +4,8 @@ package io.synod.etcd.http;
 import io.grpc.Status;
 
 /**
- * Recognizes errors in responses of the etcd API. That protocol identifies an error only by its text, since many share
- * one gRPC code, so this is the one place that compares it.
+ * Recognizes errors in responses of the etcd API. Many errors share a gRPC status code, so only their text identifies
+ * them. This class is the only place that compares the text.
  */
 public final class ErrorTexts
 {

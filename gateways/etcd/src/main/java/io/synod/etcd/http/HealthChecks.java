@@ -26,13 +26,13 @@ import io.netty.handler.codec.http.QueryStringDecoder;
  */
 final class HealthChecks
 {
-    /** Short, so that a caller that probes an isolated member soon tries another. */
+    /** The timeout of a check. It is short, so that a caller that probes an isolated member soon tries another. */
     private static final long SECONDS = 2;
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
     private static final String LOCAL_READ = "serializable_read";
     private static final String READ = "linearizable_read";
-    /** Always passes, because a member whose state diverges stops automatically. */
+    /** This check always passes, because a member whose state diverges stops automatically. */
     private static final String CORRUPTION = "data_corruption";
     private static final Map<String, List<String>> CHECKS =
         Map.of("/livez", List.of(LOCAL_READ), "/readyz", List.of(CORRUPTION, READ, LOCAL_READ));

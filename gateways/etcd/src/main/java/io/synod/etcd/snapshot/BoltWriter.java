@@ -110,7 +110,7 @@ final class BoltWriter
     private void add(final int at, final Element element) throws IOException
     {
         final Level level = levels.get(at);
-        // Every branch needs at least two children: bbolt relies on that when it deletes.
+        // Every branch needs at least two children, because bbolt's deletion relies on that.
         final int staying = at == 0 ? 0 : 1;
         if (level.elements.size() > 2 * staying && level.length + element.length() > PAGE_LENGTH)
         {

@@ -30,9 +30,9 @@ import io.synod.support.MessageDigests;
 public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> leases)
 {
     private static final int HASH_LENGTH = 32;
-    /** A snapshot is a multiple of this length, followed by a hash. */
+    /** A snapshot's length, without its trailing hash, is a multiple of this. */
     private static final int BLOCK_LENGTH = 512;
-    /** A revision key has two longs and a separator. An additional byte marks a deletion. */
+    /** The length of a revision key: two longs and a separator. An additional byte marks a deletion. */
     private static final int REVISION_LENGTH = 17;
     private static final int TTL_FIELD = 2;
 

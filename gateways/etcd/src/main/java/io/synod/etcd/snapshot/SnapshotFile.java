@@ -59,8 +59,9 @@ public final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Adds a change after the oldest revision, with the key's previous lease in {@code prev_kv}; or a key as of the
-     * oldest revision, which may be added twice. Thread-safe. The changes of one revision must be added in order.
+     * Adds an event. It is either a change after the oldest revision, with the key's previous lease in {@code prev_kv},
+     * or a key as of the oldest revision, which may be added twice. Thread-safe. The changes of one revision must be
+     * added in order.
      *
      * @throws IOException if the temporary file cannot be written.
      */

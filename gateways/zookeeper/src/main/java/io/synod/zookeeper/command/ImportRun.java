@@ -35,7 +35,7 @@ final class ImportRun
     private static final long NEWS_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long PATIENCE_SECONDS = 30;
 
-    /** The import has stopped before it was complete. */
+    /** Signals that the import stopped before it was complete. */
     static final class BrokenOff extends Exception
     {
         private BrokenOff(final String message, final Throwable cause)
@@ -126,7 +126,8 @@ final class ImportRun
     }
 
     /**
-     * Sends only the first node, whose response shows how far the members are. Returns the number of imported nodes.
+     * Sends only the first node, because its response shows the members' progress. Returns the number of nodes that are
+     * already imported.
      */
     private int begin() throws BrokenOff, InterruptedException
     {
@@ -144,7 +145,10 @@ final class ImportRun
         return done;
     }
 
-    /** A node that is larger than a part gets a part of its own. */
+    /**
+     * Returns the exclusive end of the part that starts at {@code from}. A node that is larger than a part is sent
+     * alone.
+     */
     private int endOfPart(final int from)
     {
         int end = from + 1;

@@ -20,7 +20,9 @@ final class DataDirectory
     private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
     private static final int EPOCH_BITS = 32;
 
-    /** A file with the zxid in its name: the last transaction before a snapshot, or the first one of a log. */
+    /**
+     * A file with a zxid in its name: for a snapshot, the last transaction before it; for a log, its first transaction.
+     */
     private record DataFile(Path path, long zxid)
     {
     }
@@ -30,8 +32,8 @@ final class DataDirectory
     private final Consumer<String> notes;
 
     /**
-     * Takes the server's {@code dataDir} and {@code dataLogDir}, or the directory {@code version-2} in each. Harmless
-     * problems are reported to {@code notes}.
+     * The directories are the server's {@code dataDir} and {@code dataLogDir}, or the {@code version-2} directory in
+     * each. Harmless problems are reported to {@code notes}.
      */
     DataDirectory(final Path directory, final Path logDirectory, final Consumer<String> notes)
     {
@@ -92,7 +94,7 @@ final class DataDirectory
             }
             catch (final IOException ex)
             {
-                // A killed server may leave an incomplete snapshot. It too would fall back to the previous one.
+                // A killed server may leave an incomplete snapshot. ZooKeeper also falls back to the previous one.
                 notes.accept(snapshot.path + " is not used: " + ex.getMessage());
                 if (reason == null)
                 {

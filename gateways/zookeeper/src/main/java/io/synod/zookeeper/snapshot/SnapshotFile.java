@@ -43,7 +43,7 @@ final class SnapshotFile implements AutoCloseable
     /** The id of the ACL that allows everything to everyone. */
     private static final long OPEN = -1;
     private static final String END = "/";
-    /** This length and the next include the checksum. */
+    /** This length and the next one include the checksum. */
     private static final int DIGEST_LENGTH = 33;
     private static final int LAST_ZXID_LENGTH = 21;
 
@@ -58,8 +58,8 @@ final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Reads the nodes, which may have changed while the snapshot was written. Returns the last transaction that it may
-     * include, or 0 if the file does not record that.
+     * Reads the nodes, which may have changed while the snapshot was written. Returns the zxid of the last transaction
+     * that the snapshot may include, or 0 if the file does not record it.
      *
      * @throws IOException if the file is damaged, or is not a snapshot.
      */

@@ -112,7 +112,10 @@ final class SourceTree
         return parent;
     }
 
-    /** The sign does not identify a session: servers with ids from 128 create negative session ids. */
+    /**
+     * Whether an owner is a session. The sign does not show this, because servers with ids of 128 or more create
+     * negative session ids.
+     */
     private static boolean isOfSession(final long owner)
     {
         return owner != NodeOwner.NOBODY && owner != NodeOwner.CONTAINER && !NodeOwner.isTtl(owner);

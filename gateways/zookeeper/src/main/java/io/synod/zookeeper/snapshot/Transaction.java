@@ -71,7 +71,7 @@ final class Transaction
             case CLOSE_SESSION -> tree.closeSession(session, zxid);
             case CHECK, ERROR ->
             {
-                // They change nothing.
+                // These transactions change no node.
             }
             default -> throw new MalformedRecordException("a transaction of type " + kind + " is not known");
         }

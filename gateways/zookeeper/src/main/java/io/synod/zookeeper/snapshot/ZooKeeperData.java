@@ -15,7 +15,7 @@ import io.synod.tree.TreeRequest.ForeignNode;
  * The data of a stopped ZooKeeper, without its sessions and their ephemeral nodes.
  *
  * @param lastZxid the zxid of its last transaction.
- * @param endZxid  greater than any zxid that its clients have seen, and at least that of every node.
+ * @param endZxid  a zxid that is greater than any that its clients have seen, and not less than any node's.
  * @param nodes    parents before their children, always in the same order.
  */
 public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes, ImportOmissions leftOut)
