@@ -27,7 +27,7 @@ import io.synod.testkit.LoopbackPorts;
  */
 final class BenchDirectory
 {
-    /** The journal writes its segments as zeros in pieces of this length. */
+    /** The journal fills its segments with zeros in writes of this length. */
     static final int PIECE_LENGTH = 64 << 10;
 
     private static final int FORCE_LENGTH = 1 << 20;

@@ -91,14 +91,14 @@ public class ClientRoundBenchmark extends AverageTimeBenchmark
         return requestId;
     }
 
-    /** One in flight. */
+    /** One command in flight. */
     @Benchmark
     public long one()
     {
         return awaitAck(offer());
     }
 
-    /** 256 at once, and the next when all are acknowledged. */
+    /** Offers 256 commands at once, and waits until all are acknowledged. */
     @Benchmark
     @OperationsPerInvocation(MANY)
     public long many()
@@ -120,7 +120,7 @@ public class ClientRoundBenchmark extends AverageTimeBenchmark
         return requestId;
     }
 
-    /** One in flight, appended through a future. */
+    /** One command in flight, appended through a future. */
     @Benchmark
     public long future() throws Exception
     {

@@ -36,7 +36,8 @@ public class ForceBenchmark
     private static final int LENGTH = 128;
 
     /**
-     * The length of the writes that filled the file. Linux caches it in pieces of that length, and writes whole pieces.
+     * The length of the writes that filled the file. Linux caches the file in pieces of that length, and writes back
+     * whole pieces.
      */
     @Param({"4096", "65536", "1048576"})
     private int pieceLength;

@@ -100,14 +100,14 @@ public class QueryRoundBenchmark extends AverageTimeBenchmark
         return answered;
     }
 
-    /** One at a time. */
+    /** One query at a time. */
     @Benchmark
     public long one()
     {
         return ask(1);
     }
 
-    /** 256 at once, and the next when all are answered. */
+    /** Sends 256 queries at once, and waits until all are answered. */
     @Benchmark
     @OperationsPerInvocation(MANY)
     public long many()
@@ -115,7 +115,7 @@ public class QueryRoundBenchmark extends AverageTimeBenchmark
         return ask(MANY);
     }
 
-    /** One at a time, through a future. */
+    /** One query at a time, through a future. */
     @Benchmark
     public byte[] future() throws Exception
     {

@@ -28,9 +28,9 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /**
- * What it costs to move a KiB from one member to another over loopback at an Ethernet MTU, with and without UDP
+ * Measures the cost of moving a KiB from one member to another over loopback at an Ethernet MTU, with and without UDP
  * offload. One thread runs both members, so the time is the CPU time of the send and receive paths together. Loopback
- * flatters {@code BOTH}: the kernel hands a burst to the receiver without ever cutting it into datagrams.
+ * favors {@code BOTH}, because the kernel delivers a burst to the receiver without ever splitting it into datagrams.
  */
 @Warmup(iterations = 5, time = 1)
 public class TransportBenchmark extends AverageTimeBenchmark
@@ -129,7 +129,7 @@ public class TransportBenchmark extends AverageTimeBenchmark
         directory.delete();
     }
 
-    /** One KiB of 128, which are sent as frames of 16 KiB and all received. */
+    /** Sends and receives 128 KiB in frames of 16 KiB. The score is per KiB. */
     @Benchmark
     @OperationsPerInvocation(KIB_PER_TRANSFER)
     public long transfer()

@@ -10,19 +10,26 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 
 /**
- * Confirms that a record is written. An offset past its sequence is not enough: the record may be in a new or restored
- * log that the sink has not noticed yet. So the offset is checked against the log, after the caller has asked.
+ * Confirms that a record is written. It is not enough that the offset is past the record's sequence, because the record
+ * may be in a new or restored log that the sink has not noticed yet. So the offset is checked against the log, with a
+ * check that starts after the caller's request.
  */
 final class Confirmations
 {
     private static final long MIN_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A restore stops a cluster, writes new directories and elects a new leader, which takes longer than this. */
+    /**
+     * The cluster cannot be replaced within this time, because a restore must stop it, write new directories and elect
+     * a new leader.
+     */
     private static final long SAME_CLUSTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final Source<?> source;
     private final Map<Integer, LastCheck> checks = new ConcurrentHashMap<>();
 
-    /** Callers that wait for the lock at the same time share a check, which bounds the open subscriptions. */
+    /**
+     * A partition's last check. Callers that wait for the lock at the same time share one check, which limits the
+     * number of open subscriptions.
+     */
     private static final class LastCheck
     {
         private final ReentrantLock lock = new ReentrantLock();
@@ -41,7 +48,7 @@ final class Confirmations
         source.requirePartition(partition);
     }
 
-    /** Returns false if the offset is invalid, or the log cannot be read now. The sink's thread reports why. */
+    /** Returns false if the offset is invalid, or the log cannot be read now. The sink's thread reports the cause. */
     boolean confirm(final int partition, final long sequence, final Offset offset, final long timeoutNs)
         throws InterruptedException
     {
@@ -78,7 +85,10 @@ final class Confirmations
         }
     }
 
-    /** A full check opens a subscription. Right after a successful one, a single request to the leader is enough. */
+    /**
+     * A cheaper check that needs only one request to the leader, instead of a subscription. It suffices right after a
+     * successful full check.
+     */
     private static boolean followsClosely(final LastCheck last, final OrderedLog log, final Offset offset)
     {
         final long leftNs = SAME_CLUSTER_NS - (System.nanoTime() - last.startNs);

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 
-/** What differs between databases. */
+/** The SQL that differs between databases. */
 enum Dialect
 {
     POSTGRESQL("pg_backend_pid()", "", "")
@@ -21,8 +21,9 @@ enum Dialect
         }
 
         /**
-         * With the driver's option {@code autosave}, a subtransaction changes the row, and no view shows whose that is.
-         * An advisory lock publishes its id until the transaction ends.
+         * With the driver's option {@code autosave}, a subtransaction changes the row, and no system view maps a
+         * subtransaction to its session. So this method publishes the subtransaction's id in an advisory lock, which
+         * lasts until the transaction ends.
          */
         @Override
         void onRowLocked(final Connection connection, final Row row) throws SQLException
@@ -48,7 +49,10 @@ enum Dialect
 
     MARIADB("connection_id()", " character set ascii collate ascii_bin", " engine = InnoDB")
     {
-        /** A dirty read shows the holder's id. InnoDB's own list of locks would need the PROCESS privilege. */
+        /**
+         * Finds the lock holder's session id with a dirty read, because InnoDB's list of locks needs the PROCESS
+         * privilege.
+         */
         @Override
         boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
         {
@@ -90,7 +94,7 @@ enum Dialect
             return connection.prepareStatement(statement + where() + conditions);
         }
 
-        /** The name of a sink needs no escaping. */
+        /** Returns the condition for this row. A valid sink name needs no escaping. */
         String where()
         {
             return " where sink = '" + sink + "' and partition_id = " + partition;
@@ -119,7 +123,10 @@ enum Dialect
         };
     }
 
-    /** Other databases use other SQL states, so a missing table there would look like the fault of each record. */
+    /**
+     * Throws unless the database's SQL states are known. Otherwise an error such as a missing table would be blamed on
+     * each record in turn.
+     */
     static void requireKnownErrors(final Connection connection) throws SQLException
     {
         final DatabaseMetaData database = connection.getMetaData();
@@ -147,15 +154,15 @@ enum Dialect
         // InnoDB has a limit by default.
     }
 
-    /** The open transaction has changed this row. Lets {@link #endLockHolder} find its session. */
+    /** Called when the open transaction has changed this row, so that {@link #endLockHolder} can find its session. */
     void onRowLocked(final Connection connection, final Row row) throws SQLException
     {
-        // The row has the id of the session.
+        // The row already contains the session id.
     }
 
     /**
-     * Ends the session that has locked a row, if its committed offset is still this one. The connection is in
-     * auto-commit mode. Returns whether there was such a session.
+     * Terminates the session that has locked a row, if the row's committed offset is still {@code nextSequence}. The
+     * connection must be in auto-commit mode. Returns whether there was such a session.
      */
     boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
     {

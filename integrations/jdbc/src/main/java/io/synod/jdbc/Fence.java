@@ -4,15 +4,18 @@ package io.synod.jdbc;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 
-/** Ends the session of an instance that has stalled inside a transaction, and so keeps a partition's offset locked. */
+/**
+ * Terminates the database session of an instance that has stalled in a transaction, and so keeps a partition's offset
+ * locked.
+ */
 final class Fence
 {
     private final int partition;
     private final SinkSettings<?> settings;
     private final OffsetTable offsets;
     /**
-     * How long a lock may be held before its session is ended. It doubles while batches take longer than the stall
-     * timeout, because two instances would otherwise end each other's sessions forever.
+     * How long a lock may be held before its session is terminated. This doubles each time, because if batches take
+     * longer than the stall timeout, two instances would otherwise terminate each other's sessions forever.
      */
     private long patienceNs;
     private boolean isLocked;
@@ -39,7 +42,7 @@ final class Fence
         return false;
     }
 
-    /** An attempt to move this offset has waited in vain for {@link OffsetTable#LOCK_WAIT}. */
+    /** Called when an attempt to move this offset has timed out after {@link OffsetTable#LOCK_WAIT}. */
     void onLocked(final Offset offset)
     {
         if (!isLocked)

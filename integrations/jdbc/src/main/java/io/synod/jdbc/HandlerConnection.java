@@ -11,7 +11,7 @@ import java.sql.SQLException;
 /** The connection that a handler gets. It cannot end the transaction, which would separate the rows from the offset. */
 final class HandlerConnection implements InvocationHandler
 {
-    /** An access rule violation: no record is skipped because of it. */
+    /** The SQL state for an access rule violation, which never causes a record to be skipped. */
     private static final String NOT_ALLOWED = "42000";
 
     private final Connection connection;

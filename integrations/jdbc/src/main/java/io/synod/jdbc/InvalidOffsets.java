@@ -51,7 +51,10 @@ final class InvalidOffsets
             found.partition(), sequence, cause);
     }
 
-    /** A partition that cannot be checked now is left out. The sink reports it once it reads that partition. */
+    /**
+     * Adds a repair if the offset is invalid. A partition that cannot be checked now is left out; the sink reports it
+     * when it reads that partition.
+     */
     private static void addIfInvalid(
         final List<Move> moves, final OrderedLog log, final int partition, final Offset offset)
     {

@@ -138,7 +138,7 @@ public final class JdbcSink implements AutoCloseable
         return termination.completion();
     }
 
-    /** Returns the error that the sink is retrying after, for a health check; empty once the sink works again. */
+    /** Returns the error that has caused the current retries, for a health check; empty once the sink works again. */
     public Optional<Throwable> obstacle()
     {
         return Optional.ofNullable(progress.obstacle);

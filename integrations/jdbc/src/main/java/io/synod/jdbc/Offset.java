@@ -4,7 +4,7 @@ package io.synod.jdbc;
 import io.synod.LogPosition;
 
 /**
- * How far a partition has been written: a {@link LogPosition}, or the start of whatever log there is.
+ * How far a partition has been written: a {@link LogPosition}, or the start of the log, whichever log that is.
  *
  * @param logId        the partition's log, or {@link LogPosition#UNKNOWN_LOG}.
  * @param nextSequence the next record to write, or {@link #OLDEST}.
@@ -17,8 +17,8 @@ record Offset(int logId, long nextSequence, long lastTimeNs)
     static final long OLDEST = 0;
 
     /**
-     * Combines the columns of a row. Release 0.1.0 and operators change only the sequence and the time, so the text of
-     * the position, which may be null, is valid only while it agrees with them.
+     * Creates an offset from a row's columns. Release 0.1.0 and operators change only the sequence and the time. So
+     * {@code text}, the stored position, is used only while it agrees with them. It may be null.
      */
     static Offset of(final long nextSequence, final long lastTimeNs, final String text)
     {

@@ -23,8 +23,8 @@ import javax.sql.DataSource;
 import io.synod.jdbc.Dialect.Row;
 
 /**
- * A sink's connection, and its rows in the table of offsets. A transaction updates its offset first. So it holds that
- * row lock whenever it holds any other, and a successor finds a stalled session through that row.
+ * A sink's connection, and its rows in the table of offsets. A transaction updates its offset first, so it holds that
+ * row lock whenever it holds any other. A successor can therefore find a stalled session through that row.
  */
 final class OffsetTable
 {
@@ -48,11 +48,14 @@ final class OffsetTable
     /** Null while disconnected. */
     private volatile Connection connection;
     private Dialect dialect;
-    /** As of the last read. A sink reads before it writes on a new connection. */
+    /**
+     * Whether the table had the position column at the last read. On a new connection, a sink always reads before it
+     * writes.
+     */
     private boolean hasPositionColumn;
-    /** Null unless one is open. */
+    /** The open transaction; null if there is none. */
     private Transaction transaction;
-    /** The last transaction has got as far as its commit. */
+    /** Whether the last transaction got as far as sending its commit. */
     private boolean wasCommitSent;
 
     OffsetTable(final DataSource dataSource, final String table, final SinkSettings<?> settings)
@@ -100,7 +103,9 @@ final class OffsetTable
         return covered;
     }
 
-    /** Creates the row of an added partition, unless another instance has. Call it in ascending order. */
+    /**
+     * Creates the row of an added partition, unless another instance has done so. Add partitions in ascending order.
+     */
     void add(final int partition, final Offset first) throws SQLException
     {
         if (select(row(partition).where()).isEmpty())
@@ -211,7 +216,7 @@ final class OffsetTable
             }
             if (!tryRollback())
             {
-                // Some pools close a connection after a timeout. The row is locked all the same.
+                // Some pools close a connection after a timeout, but the row is still locked.
                 disconnect();
             }
             return Claim.LOCKED;
@@ -271,7 +276,7 @@ final class OffsetTable
     boolean wasCommitted(final int partition, final Offset next) throws SQLException
     {
         connection.setAutoCommit(true);
-        // Without the id of a session, the offset could be another instance's.
+        // Without a session id, another instance might have committed the offset.
         return !wasCommitSent && dialect != Dialect.OTHER && isMovedByThisSession(partition, next);
     }
 
@@ -311,7 +316,7 @@ final class OffsetTable
         }
     }
 
-    /** Judges the failure of one of this class's statements. Every failure to connect is transient. */
+    /** Whether the failure of one of this class's statements is transient. Every failure to connect is. */
     boolean isTransient(final SQLException failure)
     {
         try
@@ -330,7 +335,7 @@ final class OffsetTable
         return dialect.endLockHolder(connection, row(partition), offset.nextSequence());
     }
 
-    /** The statement with which an operator moves offsets. It leaves an offset alone that has moved meanwhile. */
+    /** Returns the statement with which an operator can move offsets. It skips any offset that has moved meanwhile. */
     String sqlToMove(final List<Move> moves)
     {
         return "update " + table + " set next_sequence = " + byPartition(moves, move -> move.to().nextSequence()) +

@@ -31,19 +31,19 @@ final class PartitionWriter<R>
     private final List<Item<R>> pending = new ArrayList<>();
     private final Backoff backoff = new Backoff();
     private final Fence fence;
-    /** As last read or committed; null before that. */
+    /** The offset as last read or committed; null before the first read. */
     private Offset offset;
     private boolean isOffsetCertain;
     /** Whether another instance has moved the offset. This writer then waits until the offset stops moving. */
     private boolean isStandingBy;
     private boolean isReading;
-    /** The source is positioned right after the pending records. */
+    /** Whether the source is positioned right after the pending records. */
     private boolean isInStep;
     /** The log has nothing before this sequence. */
     private long firstSequence;
     /** Why the offset does not fit the log, or null. */
     private PositionException invalid;
-    /** Halved after a failure, which isolates a bad record, and doubled after a success. */
+    /** The maximum batch size. It is halved after a failure, to isolate a bad record, and doubled after a success. */
     private int batchLimit;
     private int failedAttempts;
     /** Why the first pending record has been given up on, or null. */
@@ -105,7 +105,10 @@ final class PartitionWriter<R>
         return pending.size();
     }
 
-    /** This is a gap only if the offset in the database is still before the log's start. */
+    /**
+     * Called when the next record was truncated. That is a gap only if the offset in the database is still before the
+     * log's start, so the offset is read again.
+     */
     void onTruncated(final long newFirstSequence)
     {
         firstSequence = newFirstSequence;
@@ -113,7 +116,10 @@ final class PartitionWriter<R>
         isOffsetCertain = false;
     }
 
-    /** This stops the sink only if the offset in the database is still the same. */
+    /**
+     * Called when the offset does not fit the log. That stops the sink only if the offset in the database is unchanged,
+     * so the offset is read again.
+     */
     void onInvalid(final PositionException cause)
     {
         invalid = cause;
@@ -121,7 +127,10 @@ final class PartitionWriter<R>
         isOffsetCertain = false;
     }
 
-    /** Takes the result of a periodic read; null if the row is missing. A database failover may move an offset back. */
+    /**
+     * Handles the result of a periodic read; {@code stored} is null if the row is missing. A database failover may move
+     * an offset back.
+     */
     void onStored(final Offset stored)
     {
         if (isOffsetCertain && !offset.isAt(stored))
@@ -199,7 +208,7 @@ final class PartitionWriter<R>
         progress.onOffset(partition, offset);
     }
 
-    /** Returns whether it has committed. */
+    /** Returns whether the batch was committed. */
     private boolean writeBatch() throws SQLException
     {
         if (givenUp == null && pending.get(0).undecodable() != null)

@@ -62,7 +62,7 @@ final class Positions
         }
     }
 
-    /** Returns the offset at which a record is next. It has no time if the previous record cannot be read. */
+    /** Returns the offset just before a record. It has no time if the previous record cannot be read. */
     static Offset before(final OrderedLog log, final long sequence)
     {
         final AtomicLong time = new AtomicLong(LogPosition.UNKNOWN_TIME);

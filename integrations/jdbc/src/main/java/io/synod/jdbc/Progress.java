@@ -5,18 +5,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** What the parts of a sink share, and what its thread shares with other threads. */
+/** The state that a sink's components share with each other, and with other threads. */
 final class Progress
 {
     volatile boolean isClosing;
     volatile Throwable obstacle;
     /** The records skipped since the last one written, in any partition. Only the sink's thread uses it. */
     int consecutiveSkips;
-    /** As last seen in the database, and not checked against the log; absent before that. */
+    /** The offsets last seen in the database, by partition. They have not been checked against the log. */
     private final Map<Integer, Offset> offsets = new HashMap<>();
     private boolean isStopped;
 
-    /** The offset is null if its row is missing. */
+    /** Publishes an offset. It is null if its row is missing. */
     synchronized void onOffset(final int partition, final Offset offset)
     {
         offsets.put(partition, offset);

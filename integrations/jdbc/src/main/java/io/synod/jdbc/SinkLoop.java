@@ -15,8 +15,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * The work of a sink's thread: reads what is available, and lets each partition write it. It keeps polling while the
- * database fails, so that a consumer stays in its group and learns of partitions that a stalled instance has left.
+ * The loop of a sink's thread: reads the available records, and lets each partition write them. It keeps polling while
+ * the database is failing, so that a consumer stays in its group, and is assigned the partitions of a stalled instance.
  */
 final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
 {
@@ -25,24 +25,27 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     private static final Duration IDLE_WAIT = Duration.ofMillis(50);
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final long MAX_BYTES = 16 << 20;
-    /** The bytes are counted between polls. */
+    /** The maximum number of records per poll. It is small, because the byte limit is checked only between polls. */
     private static final int POLL_LIMIT = 64;
 
     private final SinkSettings<R> settings;
     private final Source<R> source;
     private final OffsetTable offsets;
     private final Progress progress;
-    /** In the order in which they get their turn. */
+    /** The writers by partition, in the order in which they run. */
     private final Map<Integer, PartitionWriter<R>> writers = new LinkedHashMap<>();
     private final Backoff backoff = new Backoff();
     private final Backoff untilRefresh = new Backoff();
     /** The number of partitions whose rows have been created. */
     private int rows;
-    /** The most records that one partition has received in this round. */
+    /** The largest number of records that any partition has received in this round. */
     private int fullest;
-    /** A handler may have waited for the rows of a stalled instance. Then ending its session comes first. */
+    /**
+     * Whether the last failure was a timeout. The handler may then have waited for a stalled instance's rows, so that
+     * instance's session must be terminated first.
+     */
     private boolean hasTimedOut;
-    /** Another cluster has taken over, and the source has not been opened in it yet. */
+    /** Whether the cluster was replaced, and the source has not been reopened yet. */
     private boolean isReplaced;
 
     SinkLoop(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets, final Progress progress)
@@ -60,7 +63,9 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         source.open(this);
     }
 
-    /** A partition that is newer than the sink starts at its first record, whatever the sink's start is. */
+    /**
+     * Creates the rows of added partitions. These start at their first record, whatever the sink's start position is.
+     */
     private void addRows() throws SQLException
     {
         while (rows < source.partitions())
@@ -236,7 +241,7 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         {
             throw cause;
         }
-        // A new connection also leaves a server that has become a read-only replica.
+        // Reconnecting also moves away from a server that has become a read-only replica.
         offsets.disconnect();
         untilRefresh.begin(Duration.ZERO);
         progress.obstacle = cause;

@@ -19,7 +19,7 @@ import io.synod.support.Causes;
 /** The partitions that a sink reads. A newly assigned partition is paused. One thread makes all calls. */
 abstract class Source<R>
 {
-    /** A record, or else why it cannot be decoded. */
+    /** A record, or the reason why it cannot be decoded. */
     record Item<R>(long sequence, long timeNs, R record, SynodException undecodable)
     {
     }
@@ -40,7 +40,7 @@ abstract class Source<R>
 
     private long bytesRead;
 
-    /** The number may grow, but never shrinks. */
+    /** Returns the number of partitions, which may grow but never shrinks. */
     abstract int partitions();
 
     /** Throws {@link IllegalArgumentException} if there is no such partition. Any thread may call this. */
@@ -58,7 +58,7 @@ abstract class Source<R>
 
     abstract void open(Receiver<R> receiver) throws InterruptedException;
 
-    /** Whether a restore ends the source's handles, as it does for all named logs. */
+    /** Whether a restore invalidates the source's handles, as it does for all named logs. */
     final boolean needsLookup()
     {
         return log(0).logId() != 0;
@@ -78,7 +78,7 @@ abstract class Source<R>
 
     abstract void pause(int partition);
 
-    /** The database has all records before this one. */
+    /** Called when the database has all records before {@code nextSequence}. */
     abstract void onOffset(int partition, long nextSequence);
 
     abstract void close();

@@ -19,31 +19,37 @@ final class SqlFailures
     /** A cancelled statement and a lock timeout in PostgreSQL; an interrupted statement in MariaDB. */
     private static final List<String> TIMEOUTS = List.of("57014", "55P03", "70100");
     /**
-     * Connection errors, a read-only server, an idle timeout, serialization failures and deadlocks, lack of resources,
-     * shutdowns, I/O errors.
+     * Transient states: connection errors, a read-only server, an idle timeout, serialization failures and deadlocks,
+     * lack of resources, shutdowns, I/O errors.
      */
     private static final List<String> TRANSIENT =
         List.of("08", "25006", "25P03", "25P04", "40000", "40001", "40003", "40P01", "53", "57", "58");
     /** MariaDB's lock wait timeout, which has the general state HY000. */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
     /**
-     * More such errors of MariaDB: a conflict under snapshot isolation, a full disk or table, lack of memory, a
+     * Further transient errors of MariaDB: a conflict under snapshot isolation, a full disk or table, lack of memory, a
      * read-only server.
      */
     private static final List<Integer> TRANSIENT_CODES = List.of(1020, 1021, 1037, 1041, 1114, 1206, 1290, 1836);
     /** MariaDB's state for a statement that would commit an XA {@link Transaction}. */
     private static final String WOULD_COMMIT = "XAE07";
     /**
-     * A wrong number of parameters or columns, a missing feature, a failed login, an unknown database or schema, syntax
-     * errors and access rule violations.
+     * States that would affect every record: a wrong number of parameters or columns, a missing feature, a failed
+     * login, an unknown database or schema, syntax errors and access rule violations.
      */
     private static final List<String> OF_ALL_RECORDS =
         List.of("07", "0A", "21S01", "28", "3D", "3F", "42", WOULD_COMMIT);
-    /** More such errors of MariaDB: an invalid view, a column without a default, a missing definer. */
+    /**
+     * Further MariaDB errors that would affect every record: an invalid view, a column without a default, a missing
+     * definer.
+     */
     private static final List<Integer> CODES_OF_ALL_RECORDS = List.of(1356, 1364, 1449);
     /** PostgreSQL reports a malformed value of some types as a syntax error, like malformed SQL. */
     private static final String SYNTAX_ERROR = "42601";
-    /** The server's source files that parse those types. Unlike the message, they do not depend on the locale. */
+    /**
+     * The PostgreSQL source files that parse those types. Unlike the error message, their names do not depend on the
+     * locale.
+     */
     private static final List<String> VALUE_PARSERS =
         List.of("tsquery", "tsvector", "jsonpath_", "hstore_io", "ltree_io", "ltxtquery_io");
 

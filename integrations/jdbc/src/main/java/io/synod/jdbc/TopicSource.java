@@ -36,7 +36,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     private final ConsumerOptions options;
     private final Codec<T> codec;
     private final Map<Integer, Assignment> assignments = new HashMap<>();
-    /** Offsets that the group has not been given yet. */
+    /** The offsets that have not been committed to the group yet. */
     private final Map<Integer, Long> unreported = new HashMap<>();
     private long reportedAtNs = System.nanoTime();
     private Receiver<TopicRecord<T>> receiver;
@@ -55,7 +55,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         return topic.partitions();
     }
 
-    /** The topic also finds a partition that has just been added. */
+    /** Asks the topic, which also finds a partition that has just been added. */
     @Override
     void requirePartition(final int partition)
     {
@@ -151,7 +151,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         }
     }
 
-    /** The group's offsets only show the lag, so a failed commit does no harm. */
+    /** Commits the offsets to the group. They serve only to show the lag, so a failed commit does no harm. */
     @SuppressWarnings("FutureReturnValueIgnored")
     private void report()
     {

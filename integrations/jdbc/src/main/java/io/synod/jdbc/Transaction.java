@@ -67,7 +67,10 @@ final class Transaction
         connection.rollback();
     }
 
-    /** After a deadlock or a failed commit, the server has already done one step of a rollback, or both. */
+    /**
+     * Runs one statement of a rollback, which the server may already have performed after a deadlock or a failed
+     * commit.
+     */
     private void executeUnlessEnded(final String sql) throws SQLException
     {
         try

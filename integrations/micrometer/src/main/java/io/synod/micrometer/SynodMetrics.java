@@ -110,7 +110,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         }
         catch (final InterruptedException ex)
         {
-            // Nobody but the end of the process does that.
+            // This thread is interrupted only when the process exits.
             Thread.currentThread().interrupt();
         }
         finally
@@ -119,7 +119,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         }
     }
 
-    /** Shows what the node tells now, and returns false if it was closed. */
+    /** Updates all registries with the node's current metrics. Returns false if the node is closed. */
     boolean refresh()
     {
         final Optional<List<Sample>> samples = samples();
@@ -136,7 +136,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
             }
             catch (final RuntimeException ex)
             {
-                // Of a filter of the application, say. Other registries are none the worse for it.
+                // An application's meter filter may throw. That must not affect the other registries.
                 warn(ex);
             }
         }

@@ -40,7 +40,10 @@ final class Cluster implements SmartInitializingSingleton
         this.beans = beans;
     }
 
-    /** Returns null if the application has several, and none is primary. Beans of named logs do not count. */
+    /**
+     * Returns the main log's bean; null if the application has several and none is primary. Beans of named logs are
+     * ignored.
+     */
     FutureLog mainLogOrNull()
     {
         final FutureLog unique = beans.getBeanProvider(FutureLog.class).getIfUnique();
@@ -89,7 +92,7 @@ final class Cluster implements SmartInitializingSingleton
             create(topic);
         }
         hasCreatedAll = true;
-        // So that Spring destroys the beans that use SynodTemplate or Topics before it closes the node or client.
+        // Make Spring destroy the beans that use SynodTemplate or Topics before it closes the node or client.
         Stream.of(SynodNode.class, SynodClient.class).flatMap(type -> Stream.of(beans.getBeanNamesForType(type)))
             .forEach(name -> beans.registerDependentBean(name, BEAN));
     }
@@ -105,7 +108,10 @@ final class Cluster implements SmartInitializingSingleton
             Topics.on(logs()).create(topic.name(), topic.partitions(), topic.options()));
     }
 
-    /** A bean may need a declared log during startup. Later, a log that an operator has dropped stays dropped. */
+    /**
+     * Opens a log. During startup, a declared log is created first, because a bean may need it. After startup, a log
+     * that an operator has dropped is not created again.
+     */
     OrderedLog log(final String name)
     {
         if (!hasCreatedAll)
@@ -153,7 +159,10 @@ final class Cluster implements SmartInitializingSingleton
         }
     }
 
-    /** Boot reports a {@link ConfigException} during startup briefly, without the stack traces of all beans. */
+    /**
+     * Returns a {@link ConfigException} during startup, because Boot reports that briefly, without the stack traces of
+     * all beans.
+     */
     private RuntimeException failure(final Reason reason, final String message, final Throwable cause)
     {
         return hasCreatedAll ? new SynodException(reason, message, cause) : new ConfigException(message);

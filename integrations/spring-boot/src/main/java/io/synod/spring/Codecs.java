@@ -35,7 +35,7 @@ final class Codecs
         return ClassUtils.isPresent(className, Codecs.class.getClassLoader());
     }
 
-    /** @param user who needs the codec, for the error message. */
+    /** Returns the codec of a type. {@code user} names what needs the codec, for the error message. */
     Codec<?> of(final ResolvableType type, final Object user)
     {
         return bean(type).or(() -> builtIn(type.toClass())).or(() -> json(type)).orElseThrow(
@@ -43,13 +43,16 @@ final class Codecs
             ">, or add Spring Boot's Jackson starter for JSON"));
     }
 
-    /** A bean for a supertype counts too, because a listener of that type decodes with it. */
+    /**
+     * Returns the codec for a value's class. A bean for a supertype matches too, because a listener of that type
+     * decodes with it.
+     */
     Codec<?> ofValue(final Class<?> type)
     {
         Codec<?> codec = byValueClass.get(type);
         if (codec == null)
         {
-            // Not computeIfAbsent, whose function must not create beans, which may send records.
+            // Avoid computeIfAbsent: the lookup may create beans that send records, and so reenter the map.
             codec = bean(ResolvableType.forClass(type)).or(() -> builtIn(type))
                 .or(() -> supertypesOf(type).flatMap(each -> bean(ResolvableType.forClass(each)).stream()).findFirst())
                 .orElseGet(() -> of(ResolvableType.forClass(type), "SynodTemplate"));
@@ -82,7 +85,7 @@ final class Codecs
             .or(() -> HAS_JACKSON_2 ? Jackson2.codec(beans, type) : Optional.empty());
     }
 
-    /** Jackson would read an object of an unresolved type variable as a map. */
+    /** Resolves all type variables, because Jackson would read an object of an unresolved type as a map. */
     private static Type resolved(final ResolvableType type)
     {
         return !type.hasGenerics() ? type.toClass() : ResolvableType.forClassWithGenerics(type.toClass(),

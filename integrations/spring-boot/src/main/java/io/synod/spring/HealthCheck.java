@@ -107,7 +107,7 @@ record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
         }
     }
 
-    /** A status request needs no session, and works with any credentials. */
+    /** Checks a client with a status request, which needs no session and works with any credentials. */
     private static void check(final SynodClient client, final Report health)
     {
         try

@@ -31,10 +31,10 @@ import io.synod.topics.TopicRecord;
 /** One validated {@link SynodListener} method, and its listener while it runs. */
 final class ListenerMethod
 {
-    /** The place of the method that this thread is running. */
+    /** The {@link #place} of the listener method that this thread is running. */
     private static final ThreadLocal<String> RUNNING = new ThreadLocal<>();
 
-    /** As in {@code billing.onOrder}: the bean and the method. */
+    /** The names of the bean and the method, as in {@code billing.onOrder}. */
     private final String place;
     private final ListenerSource source;
     private final Object bean;
@@ -44,7 +44,7 @@ final class ListenerMethod
     private final boolean takesRecord;
     private final Codec<?> codec;
     private final LongAdder handled = new LongAdder();
-    /** One for each start of the context, so that the counts of earlier runs stay in the metrics. */
+    /** One run for each start of the context, so that the counts of earlier runs stay in the metrics. */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
     private volatile long lastSequence;
 
@@ -76,7 +76,7 @@ final class ListenerMethod
         codec = codecs.of(value, this);
 
         bean = beans.getBean(beanName);
-        // The proxy's method, so that @Transactional and other advice apply.
+        // Use the proxy's method, so that @Transactional and other advice apply.
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
     }
@@ -140,7 +140,7 @@ final class ListenerMethod
         }
     }
 
-    /** Also throws a checked exception as it is, so that the error policy and dead letters see the method's own. */
+    /** Rethrows even a checked exception unwrapped, so that the error policy and dead letters see the original. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <E extends Throwable> E unchanged(final Throwable thrown) throws E
     {
@@ -158,7 +158,7 @@ final class ListenerMethod
         return current().map(run -> run.status().get());
     }
 
-    /** Describes why the listener has stopped or is retrying. A log has no partitions to name. */
+    /** Describes why the listener has stopped or is retrying. Partitions are named only for a topic. */
     String causeOf(final ListenerStatus status)
     {
         return status.cause().map(Throwable::toString).orElseGet(() -> status.failures().stream()

@@ -20,7 +20,7 @@ import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 import io.synod.topics.TopicRecord;
 
-/** The validated attributes of a {@link SynodListener}, and the listeners that they describe. An unset one is empty. */
+/** The validated attributes of a {@link SynodListener}, from which it starts listeners. Unset attributes are empty. */
 final class ListenerSource
 {
     private final ConfigurableListableBeanFactory beans;
@@ -100,14 +100,14 @@ final class ListenerSource
         return !maxBatch.isEmpty();
     }
 
-    /** As in {@code orders:billing}; empty if the attributes name no position. */
+    /** Identifies the listener's saved position, as in {@code orders:billing}; empty if it has none. */
     String id()
     {
         final String reader = group + name;
         return reader.isEmpty() || (topic + log).isEmpty() ? reader : topic + log + ':' + reader;
     }
 
-    /** @param hasHandled whether an earlier run has handled a command. */
+    /** Starts a log listener. {@code hasHandled} is whether an earlier run has handled a command. */
     <T> Run listenToLog(
         final Cluster cluster, final Codec<T> codec, final boolean hasHandled, final Consumer<Message<T>> handler)
     {
@@ -141,7 +141,7 @@ final class ListenerSource
         all = maxBatch.isEmpty() ? all : all.withMaxBatch(Integer.parseInt(maxBatch));
         all = errorPolicy.isEmpty() ? all : all.withErrorPolicy(beans.getBean(errorPolicy, ErrorPolicy.class));
         all = from.kind() == Start.Kind.NOW ? all.withStart(from) : all;
-        // Spring's own hook stops the listener, in its phase.
+        // Spring's shutdown hook stops the listener, in the right lifecycle phase.
         return all.withoutShutdownHook();
     }
 }

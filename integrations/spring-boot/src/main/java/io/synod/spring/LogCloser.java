@@ -9,8 +9,9 @@ import org.springframework.beans.factory.DisposableBean;
 import io.synod.OrderedLog;
 
 /**
- * Closes the starter's node or client. That bean depends on this one, so Spring destroys this one after all its users.
- * Spring must not close the bean itself, because a close waits for running listener methods without a timeout.
+ * Closes the starter's node or client. The node or client bean depends on this one, so Spring destroys this one after
+ * all beans that use it. Spring must not close the node or client itself, because closing waits for running listener
+ * methods without a timeout.
  */
 final class LogCloser implements DisposableBean
 {
@@ -25,7 +26,7 @@ final class LogCloser implements DisposableBean
         return opened;
     }
 
-    /** A listener has not stopped within Spring's shutdown timeout. */
+    /** Called when a listener has not stopped within Spring's shutdown timeout. */
     void onStuckListener()
     {
         isListenerStuck = true;

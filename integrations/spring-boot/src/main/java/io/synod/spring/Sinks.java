@@ -114,7 +114,7 @@ final class Sinks
 
     private static String stateOf(final JdbcSink sink)
     {
-        // A future that is not done would keep the callback of every health check.
+        // Check this first, because an incomplete future would accumulate a callback for every health check.
         if (!sink.completion().isDone())
         {
             return sink.obstacle().map(ex -> "retrying: " + ex).orElse("running");

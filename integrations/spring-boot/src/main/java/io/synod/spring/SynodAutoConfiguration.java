@@ -126,7 +126,7 @@ public final class SynodAutoConfiguration
         return Topics.on(cluster.logs());
     }
 
-    /** An application may have an unrelated bean of this name. */
+    /** Conditional on the name, because an application may have an unrelated bean called {@code synodTemplate}. */
     @Bean
     @ConditionalOnMissingBean(name = "synodTemplate")
     SynodTemplate synodTemplate(final Cluster cluster, final Codecs codecs)

@@ -48,7 +48,7 @@ public @interface SynodListener
     String concurrency() default "";
 
     /**
-     * The most records in one call of a method that takes a {@code List}.
+     * The maximum number of records in one call of a method that takes a {@code List}.
      *
      * @return a positive number, or an empty string for 500.
      */

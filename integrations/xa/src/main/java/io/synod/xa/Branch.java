@@ -15,9 +15,9 @@ import io.synod.branches.BranchRecord.Verdict;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * A branch that a process of some application has begun. Narayana's global id is the transaction's Uid followed by the
- * name of the process, and its branch qualifier starts with another Uid. The last 8 bytes of a Uid are unique within a
- * process.
+ * A transaction branch that a process of any application has started. Narayana's global id is the transaction's Uid
+ * followed by the name of the process, and its branch qualifier starts with another Uid. The last 8 bytes of a Uid are
+ * unique within a process.
  *
  * @param owner       the name of the process: the application's random id, a dash, and a revision in base 36.
  * @param transaction unique within the owner.
@@ -32,7 +32,7 @@ record Branch(String owner, long transaction, String id, String xid)
     private static final int RADIX = Character.MAX_RADIX;
     private static final Pattern OWNER = Pattern.compile("[0-9a-f]{12}-[0-9a-z]{1,12}");
 
-    /** Returns null if the Xid is of another kind of transaction manager. */
+    /** Returns null if the Xid comes from another kind of transaction manager. */
     static Branch of(final Xid xid)
     {
         final byte[] global = xid.getGlobalTransactionId();
@@ -71,13 +71,13 @@ record Branch(String owner, long transaction, String id, String xid)
         return applicationId + '-' + Long.toString(revision, RADIX);
     }
 
-    /** The revision at which the owner took its name. */
+    /** The store revision at which the owner registered. */
     static long revisionOf(final String owner)
     {
         return Long.parseLong(owner.substring(owner.indexOf('-') + 1), RADIX);
     }
 
-    /** The id that the owner's application had when the owner took its name. */
+    /** The id that the owner's application had when the owner registered. */
     static String applicationIdOf(final String owner)
     {
         return owner.substring(0, owner.indexOf('-'));

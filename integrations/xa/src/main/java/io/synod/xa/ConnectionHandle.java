@@ -14,7 +14,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The {@link Connection} that an application gets. Closing it closes its statements, but not the physical one. */
+/**
+ * The {@link Connection} that an application gets. Closing it closes its statements, but not the physical connection.
+ */
 final class ConnectionHandle implements InvocationHandler
 {
     private static final int PRUNE_AT = 64;

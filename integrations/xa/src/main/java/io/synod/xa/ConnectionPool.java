@@ -27,7 +27,10 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 
-/** A bounded pool whose connections join the calling thread's transaction: one physical connection for each. */
+/**
+ * A bounded pool whose connections join the calling thread's transaction. Each transaction gets one physical
+ * connection.
+ */
 final class ConnectionPool implements DataSource
 {
     private static final int DEFAULT_WAIT_SECONDS = 30;
@@ -233,7 +236,7 @@ final class ConnectionPool implements DataSource
         }
     }
 
-    /** Closes the idle connections now, and the others when they come back. */
+    /** Closes the idle connections now, and the others when they are returned. */
     void close()
     {
         final List<PooledConnection> all;

@@ -19,12 +19,12 @@ import io.synod.store.Condition;
 import io.synod.store.Op;
 
 /**
- * The branches that this process is completing, from just before their prepare until their commit or rollback has been
- * tried. Recovery leaves these alone.
+ * Tracks the branches that this process is completing, from just before their prepare until their commit or rollback
+ * has been attempted. Recovery skips these branches.
  */
 final class Coordinator
 {
-    /** The resource name in the record of a {@link StoreBranch}. It is not valid for a database. */
+    /** The resource name in the record of a {@link StoreBranch}. No database can have this name. */
     static final String STORE = "(store)";
 
     final DecisionLog log;
@@ -53,7 +53,7 @@ final class Coordinator
         }
     }
 
-    /** The listener gets the name of a resource in which a branch was left to recovery. */
+    /** {@code onUnfinished} is called with a resource's name when one of its branches is left to recovery. */
     Coordinator(final DecisionLog log, final Owner owner, final Consumer<String> onUnfinished)
     {
         this.log = log;
@@ -136,7 +136,7 @@ final class Coordinator
         }
     }
 
-    /** Whether no other process can have touched the branch. */
+    /** Whether this process still holds its lease, so that no other process can have finished the branch. */
     boolean isExclusive(final Branch branch)
     {
         return attempts.get(branch.transaction()).owner.lease().isHeld();
@@ -148,13 +148,16 @@ final class Coordinator
         leave(branch);
     }
 
-    /** The branch may still be prepared. */
+    /** Leaves a branch that may still be prepared to recovery. */
     void abandon(final Branch branch)
     {
         onUnfinished.accept(leave(branch).resource());
     }
 
-    /** The branch has ended, and has no record to delete. */
+    /**
+     * Stops tracking a branch, and returns its record. When the transaction's last branch leaves, the records of its
+     * committed branches are deleted.
+     */
     BranchRecord leave(final Branch branch)
     {
         final Attempt attempt = attempts.get(branch.transaction());

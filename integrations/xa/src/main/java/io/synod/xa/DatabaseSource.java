@@ -55,7 +55,7 @@ final class DatabaseSource implements Recovery.Source
         return listing;
     }
 
-    /** MariaDB can lose a commit or rollback that arrives while it detaches the branch from its connection. */
+    /** MariaDB can lose a commit or rollback that arrives while it is detaching the branch from its connection. */
     @Override
     public long settleMs()
     {

@@ -31,7 +31,10 @@ import io.synod.store.TxnResult;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Writes one process's commit decisions to the store, behind the fence of its owner key. */
+/**
+ * Writes one process's commit decisions to the store. Each write is conditional on the process's owner key, so deleting
+ * that key fences the process.
+ */
 final class DecisionLog
 {
     static final System.Logger LOG = System.getLogger("io.synod.xa");
@@ -40,16 +43,16 @@ final class DecisionLog
     final Store store;
     final BranchKeys keys;
     private volatile boolean isClosed;
-    /** Why the last registration has failed, if waiting does not help; otherwise null. */
+    /** Why the last registration failed, if the failure is permanent; otherwise null. */
     private volatile String obstacle;
 
-    /** What has become of a decision. */
+    /** The outcome of logging a decision. */
     enum Outcome
     {
         COMMIT,
         /** The decision is not in the log, and can never get there. */
         ROLLBACK,
-        /** This process must neither commit nor roll back. Recovery, or an operator, will. */
+        /** This process must neither commit nor roll back. Recovery or an operator will finish the transaction. */
         UNKNOWN
     }
 
@@ -67,7 +70,10 @@ final class DecisionLog
         this.keys = keys;
     }
 
-    /** Takes a name that no process has had. The revision in it tells recovery whether a restore came later. */
+    /**
+     * Registers this process under a new, unique name. The name contains a revision, from which recovery can detect a
+     * later restore.
+     */
     Owner register(final Duration ttl, final long timeoutNs)
         throws InterruptedException, ExecutionException, TimeoutException
     {
@@ -200,14 +206,16 @@ final class DecisionLog
         }
     }
 
-    /** Reads which owners' decisions the store holds. Call this after the read that has found no decision. */
+    /** Reads the store's {@link History}. Call this after a read has found no decision, not before it. */
     CompletableFuture<History> history()
     {
         return store.get(keys.id()).thenCombine(store.capacity(), (id, capacity) ->
             new History(id.map(KeyValue::text).orElse(""), capacity.restoredAt(), capacity.status().revision()));
     }
 
-    /** Deletes the records of branches that their owner has committed. If this is lost, recovery does it. */
+    /**
+     * Deletes the records of branches that their owner has committed. If the request is lost, recovery deletes them.
+     */
     void forget(final List<String> ids)
     {
         if (!ids.isEmpty() && !isClosed())
@@ -234,7 +242,9 @@ final class DecisionLog
         }
     }
 
-    /** Runs a request until it completes or this log is closed, and keeps the thread's interrupt for later. */
+    /**
+     * Waits for a request until it completes or this log is closed. An interrupt does not end the wait, and stays set.
+     */
     <T> T await(final Supplier<CompletableFuture<T>> request) throws ExecutionException
     {
         boolean wasInterrupted = Thread.interrupted();

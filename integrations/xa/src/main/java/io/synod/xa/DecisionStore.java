@@ -12,8 +12,9 @@ import com.arjuna.ats.arjuna.state.InputObjectState;
 import com.arjuna.ats.arjuna.state.OutputObjectState;
 
 /**
- * Narayana's object store. Its first write for a transaction is the decision to commit, and becomes Synod's. Narayana's
- * own record is not stored, because only its recovery manager would read it, and {@link Recovery} replaces that.
+ * Narayana's object store. Narayana's first write for a transaction is its decision to commit, which this class logs in
+ * Synod. Narayana's own record is not stored, because only its recovery manager would read it, and {@link Recovery}
+ * replaces that.
  */
 final class DecisionStore implements ObjectStoreAPI
 {
@@ -26,7 +27,10 @@ final class DecisionStore implements ObjectStoreAPI
         this.coordinator = coordinator;
     }
 
-    /** Narayana rolls back if this throws. So it returns if the outcome is unknown, and each commit throws instead. */
+    /**
+     * Narayana rolls back if this method throws. So if the outcome is unknown, it returns normally, and each branch's
+     * commit throws instead.
+     */
     @Override
     public boolean write_committed(final Uid uid, final String type, final OutputObjectState state)
         throws ObjectStoreException
@@ -50,7 +54,7 @@ final class DecisionStore implements ObjectStoreAPI
         return true;
     }
 
-    /** Each branch's record is deleted when that branch is known to have ended. */
+    /** Does nothing, because each branch's record is deleted when that branch is known to have ended. */
     @Override
     public boolean remove_committed(final Uid uid, final String type)
     {

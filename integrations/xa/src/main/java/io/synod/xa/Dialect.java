@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/** The SQL for what XA does not offer. Each method needs a connection that is outside a transaction. */
+/** Database-specific SQL for operations that XA lacks. Each method needs a connection that is outside a transaction. */
 enum Dialect
 {
     POSTGRES,
@@ -30,7 +30,7 @@ enum Dialect
      * Identifies the database across restarts and changes of its address. MariaDB stores no unique id, and lists the
      * branches of all its schemas.
      *
-     * @return an empty string if the database does not tell.
+     * @return an empty string if the database cannot be identified.
      */
     String identify(final Connection connection)
     {
@@ -52,7 +52,7 @@ enum Dialect
         }
     }
 
-    /** Makes PostgreSQL end a running statement whose client has gone. Some platforms reject the setting. */
+    /** Makes PostgreSQL cancel a running statement whose client has disconnected. Some platforms reject the setting. */
     void configure(final Connection connection)
     {
         if (this == POSTGRES)

@@ -12,8 +12,8 @@ import io.synod.branches.BranchRecord.Verdict;
 
 /**
  * One branch in a database, as Narayana sees it. After the prepare, an error never changes the outcome: the branch is
- * left to {@link Recovery}, which trusts only the database's list of prepared branches. Narayana would take XAER_RMERR
- * for a rollback, although PostgreSQL's driver also reports it for a branch that is still prepared.
+ * left to {@link Recovery}, which trusts only the database's list of prepared branches. Narayana would interpret
+ * XAER_RMERR as a rollback, although PostgreSQL's driver also reports it for a branch that is still prepared.
  */
 final class GuardedResource implements XAResource
 {
@@ -55,7 +55,8 @@ final class GuardedResource implements XAResource
         }
 
         /**
-         * Closes the connection. That rolls back a branch that is not prepared, and hands over one that is.
+         * Closes the connection. That rolls back a branch that is not prepared, and releases a prepared one to
+         * recovery.
          *
          * @return false if there is no connection to close.
          */
@@ -82,7 +83,7 @@ final class GuardedResource implements XAResource
     @Override
     public void end(final Xid xid, final int flags) throws XAException
     {
-        // A timeout rolls back on another thread. The application's next statement would then commit by itself.
+        // A timeout rolls back on another thread. The application's next statement would then auto-commit.
         if (flags == TMFAIL && !Thread.currentThread().equals(enlister) && discard())
         {
             return;
@@ -234,7 +235,7 @@ final class GuardedResource implements XAResource
         }
     }
 
-    /** Throws only if the data may contradict the verdict. */
+    /** Handles a failed commit or rollback. Throws only if the data may contradict the verdict. */
     private void onError(final Xid xid, final BranchRecord record, final boolean isExclusive, final Exception ex)
         throws XAException
     {
@@ -281,7 +282,7 @@ final class GuardedResource implements XAResource
     @Override
     public void forget(final Xid xid)
     {
-        // Recovery tells the database, once the outcome is recorded in the store.
+        // Recovery makes the database forget the branch, once the outcome is recorded in the store.
     }
 
     @Override

@@ -2,8 +2,8 @@
 package io.synod.xa;
 
 /**
- * The owners whose decisions a store holds completely. A restore jumps to a revision that the original cluster does not
- * reach, so the owners of a restored copy and those of its original have revisions in disjoint ranges.
+ * Determines the owners for which a store has all decisions. A restore jumps to a revision that the original cluster
+ * does not reach, so owners of a restored copy and owners of the original have revisions in disjoint ranges.
  *
  * @param applicationId empty if the store has none.
  * @param restoredAt    the revision that the last restore jumped to, or 0.

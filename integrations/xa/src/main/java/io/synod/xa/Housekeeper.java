@@ -22,14 +22,21 @@ import io.synod.store.Watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Takes a new name when the lease is lost, watches for dead processes, and purges finished records. */
+/**
+ * Registers the process under a new name when its lease is lost, watches for dead processes, and purges finished
+ * records.
+ */
 final class Housekeeper implements Worker.Task
 {
-    /** How long a stalled process can still learn the outcome of a decision that others have carried out. */
+    /**
+     * How long finished records are kept, so that a stalled process can still learn the outcome of a transaction that
+     * others have finished.
+     */
     private static final long KEEP_FINISHED_MS = TimeUnit.HOURS.toMillis(1);
     /**
-     * For a branch that recovery could not finish at once. If a commit meets the disconnect of the connection that
-     * prepared the branch, MariaDB may report success and hide the branch, which is prepared again after a restart.
+     * How long a record is kept if recovery could not finish its branch at once. If a commit races with the disconnect
+     * of the connection that prepared the branch, MariaDB may report success and hide the branch. The branch is then
+     * prepared again after a restart.
      */
     private static final long KEEP_TROUBLED_MS = TimeUnit.DAYS.toMillis(30);
     private static final int MAX_PURGED_AT_ONCE = 50;
@@ -93,8 +100,9 @@ final class Housekeeper implements Worker.Task
     }
 
     /**
-     * Raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and never a wrong outcome. A decision to
-     * commit leaves {@link BranchKeys#committed} behind, because the scan that missed its branch may have been wrong.
+     * Deletes old finished records. It raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and
+     * never a wrong outcome. For a decision to commit, it keeps a {@link BranchKeys#committed} key, because the scan
+     * that did not list the branch may have been wrong.
      */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {

@@ -42,7 +42,7 @@ final class Listing
     }
 
     /**
-     * Some drivers return the list in pages, and others all of it for every call.
+     * Adds a page of Xids. Some drivers return the list in pages, and others return all of it from every call.
      *
      * @return whether the page has a new Xid of any transaction manager.
      */
@@ -83,7 +83,7 @@ final class Listing
         return ids.contains(id);
     }
 
-    /** The database that has prepared a branch, if that is known not to be the one that was scanned. */
+    /** Returns the database that prepared a branch, if that is known to differ from the scanned database. */
     Optional<String> otherDatabaseOf(final BranchRecord record)
     {
         final boolean differs =

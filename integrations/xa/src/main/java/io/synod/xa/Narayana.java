@@ -29,7 +29,7 @@ final class Narayana
     /** This field and {@code isTaken} are guarded by the class's lock. */
     private static boolean isConfigured;
     private static boolean isTaken;
-    /** Stays after a close, for transactions that are still in flight. */
+    /** Kept after a close, for transactions that are still in flight. */
     private static volatile Coordinator current;
 
     /** Rejects the enlistment of resources that recovery would not know. */
@@ -117,7 +117,7 @@ final class Narayana
             throw usedBefore(ex);
         }
         arjPropertyManager.getCoreEnvironmentBean().setNodeIdentifier(name);
-        // The defaults of these two listen on ports.
+        // The default values of these two settings would make Narayana listen on ports.
         arjPropertyManager.getCoreEnvironmentBean().setProcessImplementation(new UuidProcessId());
         arjPropertyManager.getCoordinatorEnvironmentBean().setTransactionStatusManagerEnable(false);
         // The coordinator expects the calls of a transaction one at a time, and none after a read-only vote.
@@ -125,14 +125,17 @@ final class Narayana
         arjPropertyManager.getCoordinatorEnvironmentBean().setAsyncCommit(false);
         arjPropertyManager.getCoordinatorEnvironmentBean().setAsyncRollback(false);
         arjPropertyManager.getCoordinatorEnvironmentBean().setReadonlyOptimisation(true);
-        // Should a framework start the recovery manager, it must not roll back any branch.
+        // If a framework starts the recovery manager, it must not roll back any branch.
         jtaPropertyManager.getJTAEnvironmentBean().setXaResourceOrphanFilterClassNames(List.of());
         recoveryPropertyManager.getRecoveryEnvironmentBean().setRecoveryModuleClassNames(List.of());
         recoveryPropertyManager.getRecoveryEnvironmentBean().setExpiryScannerClassNames(List.of());
         jtaPropertyManager.getJTAEnvironmentBean().setXAResourceRecordWrappingPlugin(GATE);
     }
 
-    /** Narayana reads its configuration once, when it loads its classes. Checks that this was not too early. */
+    /**
+     * Checks that Narayana uses this configuration. Narayana reads its configuration only once, when its classes are
+     * loaded, which may have happened too early.
+     */
     private static void probe(final Coordinator coordinator)
         throws NotSupportedException, RollbackException, SystemException
     {

@@ -29,7 +29,7 @@ final class Offsets
 
     private final Store store;
     private final BranchKeys keys;
-    /** The restore that each consumer was last warned of. */
+    /** For each consumer, the last restore for which a warning was logged. */
     private final Map<String, Long> announced = new ConcurrentHashMap<>();
 
     Offsets(final Store store, final BranchKeys keys)
@@ -57,7 +57,7 @@ final class Offsets
             {
                 return CompletableFuture.completedFuture(LogPosition.parse(position.get().text()));
             }
-            // Unless a commit came between the reads, the position is stale, and would fail the next advance.
+            // Unless a commit came between the two reads, the position is stale, and would make the next advance fail.
             return store.commit(Txn.when(Condition.isUnchanged(keys.offset(consumer), revision),
                 Condition.isUnchanged(key, position.get().revision())).then(Op.delete(key)))
                 .thenCompose(ignored -> position(consumer));
@@ -110,7 +110,10 @@ final class Offsets
         return offset == 0 ? Condition.isMissing(key) : Condition.hasValue(key, text(offset));
     }
 
-    /** The number alone is not enough, because it can recur after a restore or in a new log. */
+    /**
+     * Returns the conditions that a consumer is at a position. Comparing only the sequence is not enough, because it
+     * can recur after a restore or in a new log.
+     */
     static List<Condition> isAt(final BranchKeys keys, final String consumer, final LogPosition position)
     {
         final String key = keys.position(consumer);

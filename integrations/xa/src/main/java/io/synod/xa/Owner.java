@@ -3,7 +3,7 @@ package io.synod.xa;
 
 import io.synod.store.HeldLease;
 
-/** A name under which this process may log decisions, for as long as the lease of its key lives. */
+/** A name under which this process may log decisions, until the lease of its owner key expires. */
 record Owner(String name, HeldLease lease)
 {
 }

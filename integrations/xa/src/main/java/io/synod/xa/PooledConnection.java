@@ -73,13 +73,13 @@ final class PooledConnection implements GuardedResource.Link
         return state.hasFailed();
     }
 
-    /** The application has changed a setting that the next user would not expect. */
+    /** Called when the application changes a setting that the connection's next user would not expect. */
     void onSetting()
     {
         hasSettings = true;
     }
 
-    /** Prepares for the next user. Returns false if the connection cannot have one. */
+    /** Resets the connection for its next user. Returns false if it cannot be reused. */
     boolean reset()
     {
         try
@@ -115,8 +115,9 @@ final class PooledConnection implements GuardedResource.Link
     }
 
     /**
-     * Another thread may be running a statement. The server would notice the closed socket only after it, and keep the
-     * session's locks until then, so the statement is cancelled. A close would wait for it, so an abort comes first.
+     * Closes the connection while another thread may be running a statement. The statement is cancelled first, because
+     * the server would otherwise keep the session's locks until the statement ends. The connection is then aborted,
+     * because a plain close would wait for the statement.
      */
     @Override
     public boolean discard()

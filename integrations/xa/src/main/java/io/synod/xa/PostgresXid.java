@@ -6,7 +6,7 @@ import java.util.Optional;
 
 import javax.transaction.xa.Xid;
 
-/** An Xid from {@code pg_prepared_xacts}, where the driver has written its three parts with underscores between. */
+/** An Xid from {@code pg_prepared_xacts}, where the driver stores its three parts separated by underscores. */
 final class PostgresXid implements Xid
 {
     private final byte[] global;

@@ -23,9 +23,10 @@ import io.synod.branches.BranchTable;
  * Finishes the prepared branches of one resource that their owner cannot finish. Every process does this, without a
  * lock: all reach the same verdict, and repeating a commit or a rollback is harmless.
  * <p>
- * The order of a round matters. The table is read after the scan, so a missing owner has been fenced, and is not merely
- * new. A record is dropped only if a scan after that read does not list its branch: MariaDB answers XAER_NOTA for a
- * branch that is still attached to another connection. A scan of another database than the branch's proves nothing.
+ * The order within a round matters. The table is read after the scan, so an owner that is missing from it has been
+ * fenced, and is not merely new. A record is dropped only if a scan after that read does not list its branch, because
+ * MariaDB returns XAER_NOTA for a branch that is still attached to another connection. A scan proves nothing about a
+ * branch that was prepared in another database.
  */
 final class Recovery implements Worker.Task
 {
@@ -46,7 +47,7 @@ final class Recovery implements Worker.Task
     {
         XAResource open() throws Exception;
 
-        /** Scans what was opened last. */
+        /** Scans the resource that was opened last. */
         default Listing list(final XAResource resource) throws Exception
         {
             return Listing.scan(resource, "");
@@ -58,7 +59,7 @@ final class Recovery implements Worker.Task
             return 0;
         }
 
-        /** Closes what was opened last, if anything. */
+        /** Closes the resource that was opened last, if any. */
         default void close()
         {
         }
@@ -91,7 +92,7 @@ final class Recovery implements Worker.Task
         final Listing before = list();
         foreignSinceNs.keySet().removeIf(id -> !before.contains(id));
         final Map<Branch, Xid> prepared = before.prepared();
-        // A branch that is prepared and not in flight now can get no decision from this process after the read.
+        // Skip branches in flight. For any other prepared branch, this process can log no decision after the read.
         prepared.keySet().removeIf(branch -> coordinator.isInFlight(branch.id()));
         final BranchTable table = BranchTable.read(log.store, log.keys).get();
         prepared.keySet().removeIf(branch -> !isOurs(table, branch.owner()));
@@ -159,7 +160,7 @@ final class Recovery implements Worker.Task
         return !table.isLive(owner) || owner.equals(coordinator.owner().name());
     }
 
-    /** The records that wait for this resource. */
+    /** The records of this resource's branches that this process may finish. */
     private List<BranchRecord> recordsOf(final BranchTable table)
     {
         return table.records().stream()
@@ -215,7 +216,10 @@ final class Recovery implements Worker.Task
         }
     }
 
-    /** MariaDB ends a branch without changes with XA_RBROLLBACK, so only the heuristic codes report damage. */
+    /**
+     * Handles a failed commit or rollback. MariaDB ends a branch without changes with XA_RBROLLBACK, so only the
+     * heuristic codes indicate damage.
+     */
     private BranchRecord onError(final BranchRecord record, final Xid xid, final XAException ex)
     {
         final String detail = XaErrors.describe(ex);
@@ -256,7 +260,10 @@ final class Recovery implements Worker.Task
         }
     }
 
-    /** A branch that is not listed has ended, if this is the database that has prepared it or has just listed it. */
+    /**
+     * Handles a record whose branch is not listed. The branch has ended if this database prepared it, or listed it a
+     * moment ago.
+     */
     private void onMissing(
         final BranchTable table, final BranchRecord record, final Listing listing, final boolean wasListed)
         throws InterruptedException, ExecutionException
@@ -274,7 +281,10 @@ final class Recovery implements Worker.Task
         }
     }
 
-    /** Keeps a decision for a while: a fenced owner may still ask for it, and MariaDB may list the branch again. */
+    /**
+     * Retires a record. A decision to commit is kept for a while, because a fenced owner may still ask for it, and
+     * MariaDB may list the branch again.
+     */
     private void drop(final BranchTable table, final BranchRecord record)
         throws InterruptedException, ExecutionException
     {
@@ -283,7 +293,7 @@ final class Recovery implements Worker.Task
         onChange.run();
     }
 
-    /** If the resource is unreachable, its records say so. */
+    /** Scans the resource. If it is unreachable, marks its records as unreachable, and rethrows. */
     private Listing list() throws Exception
     {
         try

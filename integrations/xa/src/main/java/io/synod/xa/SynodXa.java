@@ -247,7 +247,7 @@ public final class SynodXa implements AutoCloseable
         return coordinator.log.keys.application();
     }
 
-    /** Returns at once what this process knows. The branches in doubt may be one scan interval old. */
+    /** Returns this process's current view, without blocking. The branches in doubt may be one scan interval old. */
     public XaStatus status()
     {
         final Owner owner = coordinator.owner();
@@ -407,8 +407,8 @@ public final class SynodXa implements AutoCloseable
         }
 
         /**
-         * Sets how often recovery scans each resource without a cause. This finds branches that a stalled process
-         * prepared after its lease had expired, and applies an operator's decisions.
+         * Sets how often recovery scans each resource when nothing else triggers a scan. This finds branches that a
+         * stalled process prepared after its lease had expired, and applies an operator's decisions.
          *
          * @param interval 10 milliseconds to a day; the default is 5 seconds.
          * @return this builder.

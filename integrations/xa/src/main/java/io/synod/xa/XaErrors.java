@@ -14,7 +14,9 @@ import io.synod.failure.SynodFailure;
 /** Creates and classifies XA errors. Drivers disagree on the codes. */
 final class XaErrors
 {
-    /** PostgreSQL's undefined_object. Its driver reports XAER_RMERR for it on the connection that has prepared. */
+    /**
+     * PostgreSQL's undefined_object. On the connection that prepared the branch, the driver reports it as XAER_RMERR.
+     */
     private static final String NO_PREPARED_TRANSACTION = "42704";
 
     private XaErrors()
@@ -29,8 +31,8 @@ final class XaErrors
     }
 
     /**
-     * MariaDB's driver reports a broken connection with the code 0. Narayana would take that for a heuristic outcome of
-     * a prepare, and for the success of a one-phase commit.
+     * Converts an exception to a standard XA error. MariaDB's driver reports a broken connection with the code 0, which
+     * Narayana would interpret as a heuristic outcome of a prepare, or as the success of a one-phase commit.
      */
     static XAException standard(final Exception ex)
     {
@@ -43,7 +45,7 @@ final class XaErrors
         return failure;
     }
 
-    /** Whether the database says that it does not know the branch. MariaDB may still list it. */
+    /** Whether the database reports that it does not know the branch. MariaDB may still list it. */
     static boolean isUnknownBranch(final Exception ex)
     {
         return codeOf(ex) == XAException.XAER_NOTA ||
@@ -77,13 +79,13 @@ final class XaErrors
         return name + (cause.getMessage() == null ? cause.toString() : cause.getMessage()) + advice(reasonOf(ex));
     }
 
-    /** Null unless Synod has reported the failure. */
+    /** Returns the reason of a failure that Synod has reported; null for any other exception. */
     static Reason reasonOf(final Throwable ex)
     {
         return SynodException.failureOf(ex).map(SynodFailure::reason).orElse(null);
     }
 
-    /** The handle of a named log does not outlive its cluster or its log. */
+    /** Advises reopening after a restore or a drop, which invalidates the handle of a named log. */
     private static String advice(final Reason reason)
     {
         return reason == Reason.CLUSTER_REPLACED || reason == Reason.NO_SUCH_LOG ?

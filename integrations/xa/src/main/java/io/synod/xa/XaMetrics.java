@@ -25,7 +25,7 @@ public final class XaMetrics implements MeterBinder
     /**
      * Creates the binder.
      *
-     * @param xa read whenever the meters are.
+     * @param xa the instance whose status the meters report.
      */
     public XaMetrics(final SynodXa xa)
     {

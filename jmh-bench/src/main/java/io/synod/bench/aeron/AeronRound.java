@@ -23,7 +23,7 @@ public final class AeronRound implements Contender
     static final int COPIES_STREAM_ID = 2;
     /** From a follower to the leader: its id, and the number through which it has received all copies. */
     static final int RECEIPTS_STREAM_ID = 3;
-    /** From the leader to the client: how many of its commands a majority has. */
+    /** From the leader to the client: the number of its commands that a majority has received. */
     static final int ACKS_STREAM_ID = 4;
 
     static final int NUMBER_LENGTH = Long.BYTES;

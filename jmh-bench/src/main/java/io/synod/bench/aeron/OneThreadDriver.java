@@ -69,8 +69,8 @@ public final class OneThreadDriver implements AutoCloseable
     }
 
     /**
-     * Options of a driver for low latency on a machine with few cores; the threading mode is still to be set. The
-     * seat is as for {@link #launch}.
+     * Returns driver options for low latency on a machine with few cores. The caller must still set the threading mode.
+     * {@code processId} is as for {@link #launch}.
      */
     public static MediaDriver.Context context(final ClusterSetup setup, final int processId)
     {
@@ -129,13 +129,13 @@ public final class OneThreadDriver implements AutoCloseable
         return driverInvoker.invoke() + clientInvoker.invoke();
     }
 
-    /** The client of the driver, for the thread that runs this. */
+    /** The driver's client. Use it only on the thread that calls {@link #doWork()}. */
     public Aeron aeron()
     {
         return aeron;
     }
 
-    /** Runs the driver alone, on the same thread, for calls that have to wait for it. */
+    /** Returns an invoker that runs only the driver, on the same thread, for calls that must wait for it. */
     public AgentInvoker invoker()
     {
         return driverInvoker;

@@ -16,7 +16,7 @@ import org.agrona.LangUtil;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
-/** Sends commands to the leader, and receives the count of those that a majority has. */
+/** Sends commands to the leader, and receives the number of commands that a majority has. */
 final class RoundClient implements Client
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);

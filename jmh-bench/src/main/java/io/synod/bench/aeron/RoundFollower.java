@@ -14,7 +14,7 @@ import io.synod.bench.system.ClusterSetup;
 /** Receives copies, and sends one cumulative receipt for all that arrived in a step. */
 final class RoundFollower implements RoundPart
 {
-    /** Many for one receipt, and few enough for the receipt to come soon. */
+    /** Large enough that one receipt covers many copies, and small enough that it is sent soon. */
     private static final int FRAGMENT_LIMIT = 64;
 
     private final int memberId;

@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Numbers the commands, copies each to all followers, and tells the client how many a majority has. */
+/** Numbers the commands, copies each to all followers, and reports to the client how many a majority has received. */
 final class RoundLeader implements RoundPart
 {
     private static final int FRAGMENT_LIMIT = 64;
@@ -37,7 +37,7 @@ final class RoundLeader implements RoundPart
     private ExclusivePublication acks;
     private long lastNumber;
     private int clientSessionId;
-    /** The client's first command has the number after this one: each client counts from 0. */
+    /** The last number before the current client's first command. Each client counts from 0. */
     private long beforeClient;
     private long ackedThrough;
 
@@ -95,7 +95,7 @@ final class RoundLeader implements RoundPart
         final long next = lastNumber + 1;
         for (int i = 0; i < copies.length; i++)
         {
-            // A follower that died is left out; its receipts stay where they are.
+            // Skip a follower that has died. Its receipts no longer advance.
             if (sentThrough[i] < next && copies[i].isConnected())
             {
                 if (!send(copies[i], next, buffer, offset, length))

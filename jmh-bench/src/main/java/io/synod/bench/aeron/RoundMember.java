@@ -38,7 +38,8 @@ final class RoundMember implements Member
                 new RoundLeader(driver.aeron(), setup) : new RoundFollower(driver.aeron(), setup, memberId);
             while (!isClosed)
             {
-                // Run the driver first, so that what it receives is handled at once. Responses leave in its next turn.
+                // Run the driver first, so that received messages are handled at once. It sends the responses in the
+                // next iteration.
                 idle.idle(driver.doWork() + part.doWork());
             }
         }

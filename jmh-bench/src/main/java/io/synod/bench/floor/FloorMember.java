@@ -125,7 +125,7 @@ final class FloorMember implements Member
         return null;
     }
 
-    /** One fsync covers all commands that wait, so that the slower follower keeps up. */
+    /** Runs a follower. One fsync covers all waiting commands, so that the slower follower keeps up. */
     private Void follow() throws IOException
     {
         while (!isClosed)

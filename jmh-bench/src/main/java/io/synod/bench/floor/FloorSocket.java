@@ -32,7 +32,7 @@ final class FloorSocket implements AutoCloseable
     private final ThreadLocal<ByteBuffer> sent = ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(MAX_LENGTH));
     private int length;
 
-    /** The client's id is the number of members. */
+    /** Opens the socket of a member, or of the client if {@code id} is the number of members. */
     FloorSocket(final ClusterSetup setup, final int id) throws IOException
     {
         addresses = new InetSocketAddress[setup.members() + 1];

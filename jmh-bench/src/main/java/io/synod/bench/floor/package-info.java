@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The least that a replicated, synced command costs on a machine: datagrams, writes and fsyncs, and nothing else.
+ * The minimum cost of a replicated, synced command on a machine: only datagrams, writes and fsyncs.
  *
- * <p>May import {@code system}.
+ * May import {@code system}.
  */
 package io.synod.bench.floor;

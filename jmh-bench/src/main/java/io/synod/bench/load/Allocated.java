@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 import com.sun.management.ThreadMXBean;
 
-/** What threads of this process have allocated in its heap since they began, in bytes. */
+/** Reports the heap bytes that this process's threads have allocated since they started. */
 final class Allocated
 {
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();

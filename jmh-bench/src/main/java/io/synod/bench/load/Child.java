@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 import io.synod.bench.pause.CpuTime;
 import io.synod.testkit.JavaProcess;
 
-/** A process that takes requests on its standard input, and responds on its standard output. Errors go to a log. */
+/** A process that reads requests from its standard input, and responds on its standard output. Errors go to a log. */
 public final class Child extends JavaProcess implements AutoCloseable
 {
     /** The longest wait for a process to start, or to respond. */
@@ -157,7 +157,7 @@ public final class Child extends JavaProcess implements AutoCloseable
         return all().mapToLong(each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos()).sum();
     }
 
-    /** The same, divided into user and system time. */
+    /** Like {@link #cpuNs}, but divided into user and system time. */
     public CpuTime userAndSystemTime()
     {
         return all().map(each -> CpuTime.ofProcess(each.pid())).reduce(CpuTime.ZERO, CpuTime::plus);

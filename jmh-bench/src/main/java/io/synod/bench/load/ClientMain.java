@@ -24,7 +24,7 @@ public final class ClientMain
     public static final String LOAD = "LOAD ";
     /** A request during a warm-up, and the prefix of the response: the number of commands acknowledged so far. */
     public static final String PROGRESS = "PROGRESS ";
-    /** A request during a warm-up: use the load's own window from now on. */
+    /** A request, sent during a warm-up, to use the load's own window from now on. */
     public static final String NARROW = "NARROW";
     /** The request that ends a warm-up of {@link Load#UNTIL_WARM}. */
     public static final String MEASURE = "MEASURE";
@@ -108,7 +108,10 @@ public final class ClientMain
         }
     }
 
-    /** Keeps the session of the previous load alive meanwhile. Returns false if there will be no further load. */
+    /**
+     * Waits for the next load, and keeps the previous load's session alive meanwhile. Returns false if there will be no
+     * further load.
+     */
     private boolean awaitLoad(final Pump previous)
     {
         load = null;
@@ -155,7 +158,7 @@ public final class ClientMain
     {
         System.out.println(BEGIN);
         final long cpuNs = system.getProcessCpuTime();
-        // A contender's client may have its own threads. This order of calls excludes what the calls allocate.
+        // A contender's client may have its own threads. In this order, the counts exclude the calls' own allocations.
         final long byOthers = Allocated.byAllOthers();
         final long byThisThread = Allocated.byThisThread();
         runUntil(pump, pump.toNs());

@@ -20,7 +20,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     /** The maximum number of commands whose send times can be tracked. */
     public static final int MAX_WINDOW = 1 << 20;
 
-    /** A value of {@code warmUpSeconds}: the warm-up lasts until the client is told to measure. */
+    /** A value of {@code warmUpSeconds}: the warm-up lasts until the client gets the request to measure. */
     public static final int UNTIL_WARM = Integer.MAX_VALUE;
     /**
      * The smallest window for most of a warm-up. The JIT compiles code only after it has run often, which takes a

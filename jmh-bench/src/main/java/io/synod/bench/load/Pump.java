@@ -13,7 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.bench.system.Client;
 
 /**
- * Offers commands at a pace, and measures how long each takes. One thread; nothing is allocated while it runs.
+ * Offers commands at a load's pace, and measures the latency of each. It runs on one thread, and allocates nothing
+ * while it runs.
  */
 final class Pump implements Client.Acks
 {
@@ -24,7 +25,7 @@ final class Pump implements Client.Acks
     /** The measured time is counted in this many parts, to show an unsteady rate. */
     private static final int PARTS = 4;
     private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
-    /** Linux wakes a sleeping thread later than requested. */
+    /** Stop sleeping this long before a command is due, because Linux wakes a thread later than requested. */
     private static final long AWAKE_AGAIN_NS = 2 * SLEEP_NS;
     private static final long HIGHEST_NS = 600_000_000_000L;
     private static final int MASK = Load.MAX_WINDOW - 1;
@@ -56,7 +57,10 @@ final class Pump implements Client.Acks
     private long killedNs = Long.MAX_VALUE;
     private long recoveredNs;
 
-    /** A load that begins now, after earlier loads whose {@code firstNumber} commands were all acknowledged. */
+    /**
+     * Creates a pump for a load that starts now. {@code firstNumber} is the number of commands of earlier loads, all of
+     * which were acknowledged.
+     */
     Pump(final Client client, final Load load, final long startNs, final long firstNumber)
     {
         this.offered = firstNumber;
@@ -97,7 +101,7 @@ final class Pump implements Client.Acks
         return poll(offerDue(atNs), atNs);
     }
 
-    /** Polls for acknowledgements. The client may sleep only if that makes no command late. */
+    /** Polls for acknowledgements. The client may sleep only if that delays no command. */
     private int poll(final int offeredNow, final long atNs)
     {
         final int work = offeredNow + client.poll(this);
@@ -227,7 +231,7 @@ final class Pump implements Client.Acks
         return offered - acks;
     }
 
-    /** Includes late commands, but not those that were never acknowledged. */
+    /** The latencies. They include late commands, but not commands that were never acknowledged. */
     Histogram latencies()
     {
         return latencies;

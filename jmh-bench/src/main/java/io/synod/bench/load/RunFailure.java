@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.load;
 
-/** A run has failed to produce results. The message explains it without a stack trace. */
+/** Signals that a run has produced no results. The message explains why, so no stack trace is needed. */
 public final class RunFailure extends RuntimeException
 {
     private static final long serialVersionUID = 1L;

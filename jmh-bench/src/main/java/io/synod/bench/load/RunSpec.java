@@ -10,7 +10,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 
-/** What each process must know about its cluster. It follows the process's own argument on the command line. */
+/** What each process must know about its cluster. On the command line, it follows the process's own argument. */
 public record RunSpec(String contender, ClusterSetup setup)
 {
     private static final int FIRST_OPTION = 8;

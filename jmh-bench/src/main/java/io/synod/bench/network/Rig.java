@@ -52,7 +52,10 @@ public final class Rig implements AutoCloseable
         descriptors = relay.await("", Child.PATIENCE).split(" ");
     }
 
-    /** Returns what this machine lacks to run a rig, with further programs: nft, ethtool or etcd. */
+    /**
+     * Returns what this machine lacks to run a rig. {@code programs} are further programs that are needed: nft, ethtool
+     * or etcd.
+     */
     public static Optional<String> obstacle(final List<String> programs)
     {
         if (!"Linux".equals(System.getProperty("os.name")) || new UnixSystem().getUid() != 0)
@@ -66,7 +69,7 @@ public final class Rig implements AutoCloseable
             .findFirst();
     }
 
-    /** Creates the hosts with clear links. The relay is compiled into the directory. */
+    /** Creates the hosts, with unimpaired links. The relay is compiled into the directory. */
     public static Rig create(final Path directory) throws IOException
     {
         final Path source = directory.resolve("relay.c");

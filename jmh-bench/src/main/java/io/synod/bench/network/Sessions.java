@@ -14,8 +14,9 @@ import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 
 /**
- * A Synod client with several appenders, because one session's 1,024 commands in flight cannot fill a long link. It
- * moves to the next appender only when one is full, and numbers acknowledgements in the order of their arrival.
+ * A Synod client with several appenders, because one session's 1,024 commands in flight cannot fill a high-latency
+ * link. It moves to the next appender only when one is full, and numbers acknowledgements in the order of their
+ * arrival.
  */
 final class Sessions implements Client, AckHandler
 {

@@ -11,7 +11,7 @@ import java.math.BigDecimal;
  */
 public record Shape(int roundTripMs, double lossPercent, int megabits, int maxPacket)
 {
-    /** A link that only passes through the relay. */
+    /** A link that passes through the relay without delay or loss. */
     public static final Shape CLEAR = of(0, 0);
 
     /** Returns a link without limits on bandwidth and packet length. */

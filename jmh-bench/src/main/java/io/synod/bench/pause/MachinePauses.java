@@ -22,7 +22,7 @@ public final class MachinePauses implements AutoCloseable
         thread.setDaemon(true);
     }
 
-    /** Measures until it is closed. */
+    /** Starts measuring, until the result is closed. */
     public static MachinePauses start()
     {
         final MachinePauses pauses = new MachinePauses();
@@ -42,7 +42,7 @@ public final class MachinePauses implements AutoCloseable
         }
     }
 
-    /** The longest so far. */
+    /** The longest pause so far. */
     public long longestNs()
     {
         return longestNs;

@@ -61,7 +61,7 @@ public final class StolenTime
         }
         try
         {
-            // The first line has the sums of all: "cpu", two spaces, and the fields.
+            // The first line has the totals of all CPUs: "cpu", two spaces, and the fields.
             final String line = Files.readAllLines(file).get(0);
             return Arrays.stream(line.split(" +")).skip(1).limit(FIELDS).mapToLong(Long::parseLong).toArray();
         }

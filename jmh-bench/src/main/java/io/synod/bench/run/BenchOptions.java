@@ -108,8 +108,9 @@ final class BenchOptions extends ClusterOptions
     }
 
     /**
-     * Returns the settings that apply to a contender. One with the prefix {@code bench.} applies to all, and one with a
-     * contender's name as its prefix to that contender. The others apply to Synod and to what is built on it.
+     * Returns the settings that apply to a contender. A setting with the prefix {@code bench.} applies to all
+     * contenders, and one with a contender's name as its prefix applies only to that contender. The others apply to
+     * Synod and to the contenders built on it.
      */
     Map<String, String> settingsOf(final String contender)
     {

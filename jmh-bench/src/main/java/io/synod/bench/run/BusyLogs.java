@@ -20,7 +20,7 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     private static final int WINDOW = 1024;
     private static final int FEW = 16;
     private static final int MANY = 64;
-    /** Divisible by 3 and by 6, so that leaders can be even. */
+    /** The number of logs. It is divisible by 3 and by 6, so that their leaders can be spread evenly. */
     private static final int SPREAD = 12;
     /** Low enough for six members on two cores. */
     private static final int PACED_RATE = 1000;
@@ -86,7 +86,10 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         }
     }
 
-    /** The JIT compilers are left out, because six members on few cores take minutes to finish compiling. */
+    /**
+     * Measures the members' CPU time. The JIT compilers are excluded, because six members on few cores take minutes to
+     * finish compiling.
+     */
     void measureCpu(final Cluster cluster) throws InterruptedException
     {
         final List<Child> members = cluster.members;

@@ -17,7 +17,7 @@ import org.HdrHistogram.Histogram;
 
 import io.synod.bench.load.RunFailure;
 
-/** Keeps a number of asynchronous requests in flight, each followed by the next, and measures them. */
+/** Keeps a number of asynchronous requests in flight, starting a new one whenever one completes, and measures them. */
 final class ClosedLoops
 {
     private static final long END_LIMIT_SECONDS = 60;

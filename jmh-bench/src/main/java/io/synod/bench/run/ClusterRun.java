@@ -22,7 +22,10 @@ final class ClusterRun
 {
     /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
-    /** A cluster that has run another load is mostly compiled, and gets this fraction of the warm-up limit. */
+    /**
+     * The warm-up limit of later loads is divided by this, because a cluster that has already run a load is mostly
+     * compiled.
+     */
     private static final int LATER_LOAD_DIVISOR = 3;
 
     private final Cluster cluster;

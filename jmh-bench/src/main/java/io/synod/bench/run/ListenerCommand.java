@@ -75,7 +75,8 @@ final class ListenerCommand extends Scenario
     private void measure(final String side, final OrderedLog writer, final OrderedLog reader) throws Exception
     {
         final List<ReadProbe> probes = new ArrayList<>();
-        // The ways alternate, so that a slow period of the machine affects all of them. Round 0 is the warm-up.
+        // The ways of reading alternate, so that a slow period of the machine affects all of them. Round 0 is the
+        // warm-up.
         for (int round = 0; round <= rounds; round++)
         {
             for (final ReadProbe.Way way : ReadProbe.Way.values())

@@ -31,7 +31,7 @@ final class LogsCommand extends Scenario
     /** Leaves space for the few other logs that the sections create. */
     private static final int MAX_COUNT = NamedLogs.MAX_LOGS - 100;
 
-    /** The first four share a cluster. */
+    /** The parts of the benchmark. The first four share a cluster. */
     enum Section
     {
         CREATE, IDLE, KILL, RESTART, RATE, CPU, CONSUMER, STARTUP;

@@ -23,7 +23,7 @@ final class LogsLoad implements AutoCloseable
 {
     private static final long CONNECT_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** A client that spins would take a quarter of the CPU time from the members. */
+    /** The sleep between polls. A client that spins would take a quarter of the CPU time from the members. */
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final long PACED_NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -43,7 +43,7 @@ final class LogsLoad implements AutoCloseable
         runUntil(() -> writers.stream().allMatch(writer -> writer.appender.isConnected()), "the logs have no leaders");
     }
 
-    /** Limits the total rate. The logs take turns, so that each command travels alone. */
+    /** Limits the total rate. The logs take turns, so that each command is sent separately. */
     void pace(final int commandsPerSecond)
     {
         intervalNs = TimeUnit.SECONDS.toNanos(writers.size()) / commandsPerSecond;

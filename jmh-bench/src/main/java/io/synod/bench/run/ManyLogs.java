@@ -39,7 +39,7 @@ final class ManyLogs
         this.rows = (measurement, result) -> rows.accept(format("%,d logs, %s", count, measurement), result);
     }
 
-    /** The highest use of any member. */
+    /** The highest resource usage of any member. */
     private record Use(double residentMib, double anonymousMib, double diskMib, long threads)
     {
     }

@@ -85,7 +85,10 @@ final class NetworkCases implements AutoCloseable
             .add("relay late %s ms", traffic.lateMs());
     }
 
-    /** A limited link gets 8 s of data, so that the last commands do not take minutes. */
+    /**
+     * Returns the number of commands to keep in flight. A limited link gets 8 s of data, so that the last commands do
+     * not take minutes.
+     */
     private static int inFlight(final Shape shape, final int length)
     {
         final int bytes = Math.min(BYTES_IN_FLIGHT, shape.megabits() == 0 ? BYTES_IN_FLIGHT : shape.megabits() << 20);
@@ -115,7 +118,7 @@ final class NetworkCases implements AutoCloseable
             .add("longest %s ms", interval.longestGapNs() / 1e6);
     }
 
-    /** A TCP transfer from host 0 to host 1 joins a saturating load. */
+    /** Measures how a saturating load shares the link with a TCP transfer from host 0 to host 1. */
     Figures shareWithTcp(final Shape shape, final String algorithm)
     {
         prepare(shape);
@@ -150,7 +153,7 @@ final class NetworkCases implements AutoCloseable
         return end;
     }
 
-    /** Each load gets a new etcd cluster, because its database would reach the default quota. */
+    /** Measures etcd. Each load gets a new cluster, because the database would otherwise reach its default quota. */
     Figures etcd(final Shape shape, final int length, final String algorithm)
     {
         rig.shape(shape);
@@ -176,7 +179,7 @@ final class NetworkCases implements AutoCloseable
         }
     }
 
-    /** The NAT changes its mappings under a steady load. */
+    /** Measures the effect of a NAT that changes its mappings under a steady load. */
     Figures nat()
     {
         prepare(distant());
@@ -194,7 +197,10 @@ final class NetworkCases implements AutoCloseable
         }
     }
 
-    /** Member 2 misses part of the log. The time counts from its startup, so it includes the slow start. */
+    /**
+     * Measures how member 2 catches up after missing part of the log. The time counts from its startup, so it includes
+     * the slow start.
+     */
     Figures catchUp()
     {
         prepare(Shape.CLEAR);
@@ -208,7 +214,7 @@ final class NetworkCases implements AutoCloseable
         return transfer("decided", last, (last - first) * KIB);
     }
 
-    /** Member 2 misses commands that the others have deleted. */
+    /** Measures how member 2 catches up after missing commands that the others have deleted. */
     Figures snapshot()
     {
         close();
@@ -284,7 +290,7 @@ final class NetworkCases implements AutoCloseable
             .add("longest %s ms", gapsMs[FAILOVERS - 1]);
     }
 
-    /** The links between members silently drop full datagrams. */
+    /** Measures the effect of links between members that silently drop full-size datagrams. */
     Figures smallMtu(final Shape shape)
     {
         try
@@ -303,7 +309,7 @@ final class NetworkCases implements AutoCloseable
         }
         finally
         {
-            // Its members keep the shorter datagrams.
+            // Discard the cluster, because its members would keep using the shorter datagrams.
             close();
         }
     }

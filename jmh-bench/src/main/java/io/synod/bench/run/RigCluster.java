@@ -65,7 +65,7 @@ final class RigCluster implements AutoCloseable
         final List<String> args = new ArrayList<>(List.of("synod", "members=" + MEMBERS));
         if (host == Rig.NEAR)
         {
-            // Release 0.0.3 needs it.
+            // Release 0.0.3 needs this option.
             args.add("responseHost=" + Rig.address(host));
         }
         options.stream().filter(each -> each.startsWith("transport.") || each.startsWith("keys=")).forEach(args::add);

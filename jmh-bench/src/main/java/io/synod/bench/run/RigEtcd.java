@@ -17,7 +17,7 @@ import io.synod.testkit.ClusterLauncher;
 final class RigEtcd implements AutoCloseable
 {
     private static final String CLIENT_PORT = "2379";
-    /** The pipe to the shell's input closes when this process dies, however it dies. */
+    /** A shell script that kills etcd when its input closes, which happens however this process dies. */
     private static final String DIES_WITH_ITS_INPUT = "etcd \"$@\" & server=$!; cat > /dev/null; kill -9 $server; wait";
 
     private final RigHosts hosts;

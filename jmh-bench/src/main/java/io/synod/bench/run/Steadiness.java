@@ -4,12 +4,16 @@ package io.synod.bench.run;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides from periodic samples whether a cluster is warm: its JIT compilers are nearly idle, its rate is steady. */
+/**
+ * Decides from periodic samples whether a cluster is warm: its JIT compilers are nearly idle, and its rate is steady.
+ */
 final class Steadiness
 {
-    /** The intervals between samples that are judged together. The rates of their two halves are compared. */
+    /**
+     * The number of sample intervals that are evaluated together. The rates of the first and second half are compared.
+     */
     private static final int INTERVALS = 4;
-    /** Of one CPU, for the compilers of all processes together. They never stop completely. */
+    /** The share of one CPU that the compilers of all processes may use together. They never stop completely. */
     private static final double MAX_COMPILING = 0.08;
     private static final double MAX_RATE_CHANGE = 0.15;
 

@@ -44,7 +44,7 @@ interface Calls extends AutoCloseable
                 sender.send().get();
                 return;
             }
-            // Permits beyond the window are taken once, and given back at the end.
+            // Acquire the permits beyond the window once, and release them at the end.
             final int beyond = CAPACITY - window - taken;
             room.acquire(beyond + 1);
             taken += beyond;

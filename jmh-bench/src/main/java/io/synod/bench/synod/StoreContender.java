@@ -11,7 +11,7 @@ import io.synod.bench.system.Member;
 import io.synod.node.SynodClient;
 import io.synod.store.StoreMachine;
 
-/** Synod's key-value store, through its API of futures. Takes the same options as Synod. */
+/** Synod's key-value store, through its API of futures. It accepts the same options as Synod. */
 public final class StoreContender implements Contender
 {
     private final SynodContender synod = new SynodContender();

@@ -17,7 +17,9 @@ import io.synod.bench.system.Client;
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
 
-/** Puts keys in turn, or reads them. Waits for the oldest future if it has nothing else to do, as a program would. */
+/**
+ * Puts keys in turn, or reads them. Like an application, it waits for the oldest future if it has nothing else to do.
+ */
 final class StoreLoadClient implements Client
 {
     private static final int LIMIT = 1 << 14;

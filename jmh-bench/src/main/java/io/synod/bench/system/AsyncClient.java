@@ -40,13 +40,13 @@ public abstract class AsyncClient implements Client
         return true;
     }
 
-    /** On any thread: a majority has the command with this number. */
+    /** Reports that a majority has the command with this number. Any thread may call this. */
     protected final void acked(final long number)
     {
         add(number);
     }
 
-    /** On any thread: a command has failed, or its outcome is unknown. */
+    /** Reports that a command has failed, or that its outcome is unknown. Any thread may call this. */
     protected final void lost()
     {
         add(LOST);

@@ -12,14 +12,14 @@ public interface Client extends AutoCloseable
     }
 
     /**
-     * Offers one command of at least 8 bytes, from offset 0; the system copies them before this returns. Commands are
-     * numbered from 0, and the next is offered only when this one was taken.
+     * Offers a command of at least 8 bytes from offset 0, which is copied before the call returns. Commands are
+     * numbered from 0, and the next one is offered only after this one was accepted.
      */
     boolean offer(long number, DirectBuffer command, int length);
 
     /**
-     * Does its work and returns how much, 0 for none. Reports each newly acknowledged command once; one that is lost,
-     * or may be, is never reported.
+     * Does the client's work, and returns the amount of work done. It reports each newly acknowledged command once, and
+     * never reports a command that is or may be lost.
      */
     int poll(Acks acks);
 
@@ -39,7 +39,7 @@ public interface Client extends AutoCloseable
     @FunctionalInterface
     interface Acks
     {
-        /** A majority has the command, with the durability that the setup requires. */
+        /** Called when a majority has the command, with the durability that the setup requires. */
         void onAck(long number);
     }
 }

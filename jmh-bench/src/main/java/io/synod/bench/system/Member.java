@@ -11,7 +11,7 @@ import org.agrona.CloseHelper;
 /** A member that runs in this process. */
 public interface Member extends AutoCloseable
 {
-    /** Whether it believes that it leads. Not called on the member's own threads. */
+    /** Whether this member believes that it leads. Not called on the member's own threads. */
     boolean isLeader();
 
     /** Stops the member cleanly. */

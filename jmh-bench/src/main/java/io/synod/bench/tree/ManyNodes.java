@@ -71,7 +71,7 @@ public final class ManyNodes implements AutoCloseable
     {
         connection.read(() ->
         {
-            // The connection counts them.
+            // The connection counts the replies.
         });
     }
 

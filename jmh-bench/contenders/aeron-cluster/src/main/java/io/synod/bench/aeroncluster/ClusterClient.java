@@ -30,7 +30,7 @@ final class ClusterClient implements Client, EgressListener
     private final ClusterSetup setup;
     private final OneThreadDriver driver;
     private final BufferClaim claim = new BufferClaim();
-    /** The cluster header, the number and the rest of a command that is longer than a datagram. */
+    /** The parts of a command that is longer than a datagram: the cluster header, the number, and the rest. */
     private final DirectBufferVector[] parts = {
         new DirectBufferVector(), new DirectBufferVector(), new DirectBufferVector()};
     private final UnsafeBuffer numberBuffer = new UnsafeBuffer(new byte[Long.BYTES]);

@@ -19,7 +19,7 @@ import org.agrona.concurrent.NoOpLock;
 import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.system.ClusterSetup;
 
-/** Every option of Aeron Cluster that is set, and why. */
+/** The Aeron Cluster options that the benchmark sets, with the reason for each. */
 final class ClusterOptions
 {
     private static final int CONSENSUS_PORT = 1;

@@ -62,7 +62,7 @@ final class WatchedKeys
         }
     }
 
-    /** Whether the watcher of the next key has received its last put. */
+    /** Whether the next key's watcher has received the event of that key's last put. */
     boolean isReady()
     {
         final CompletableFuture<Void> last = awaited.get(next);

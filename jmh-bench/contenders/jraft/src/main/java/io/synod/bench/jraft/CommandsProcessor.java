@@ -15,7 +15,7 @@ final class CommandsProcessor implements RpcProcessor<Frame>
 {
     private final Supplier<Node> node;
 
-    /** Register this before the node starts. */
+    /** The processor must be registered before the node starts, so it gets the node from a supplier. */
     CommandsProcessor(final Supplier<Node> node)
     {
         this.node = node;

@@ -94,7 +94,7 @@ public final class KafkaContender implements Contender
             "log.dirs", setup.directoryOf(memberId).resolve("kafka").toString(),
             "min.insync.replicas", Integer.toString(majority(setup)),
             "offsets.topic.replication.factor", Integer.toString(setup.members()),
-            // Both only shorten the start and the end of a run.
+            // These two options only shorten the startup and shutdown.
             "group.initial.rebalance.delay.ms", "0",
             "controlled.shutdown.enable", "false"));
         options.put("offsets.topic.num.partitions", "1");

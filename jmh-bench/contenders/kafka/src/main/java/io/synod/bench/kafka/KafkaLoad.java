@@ -28,7 +28,10 @@ final class KafkaLoad extends TopicLoad
 
     private final KafkaProducer<byte[], byte[]> batching;
 
-    /** With one record in flight, the default {@code linger.ms} of 5 would be most of the latency. */
+    /**
+     * A producer without lingering. With one record in flight, the default {@code linger.ms} of 5 would be most of the
+     * latency.
+     */
     private final KafkaProducer<byte[], byte[]> immediate;
     private final String servers;
     private KafkaProducer<byte[], byte[]> producer;

@@ -29,7 +29,9 @@ final class NatsLoad extends TopicLoad
 {
     private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** More than a partition gets between two acknowledgements. At the limit, the consumer would wait forever. */
+    /**
+     * More records than a partition gets between two acknowledgements. At the limit, the consumer would wait forever.
+     */
     private static final long MAX_ACK_PENDING = 10_000_000;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long RETRY_MS = 100;
@@ -57,7 +59,7 @@ final class NatsLoad extends TopicLoad
         }
     }
 
-    /** The servers reject requests until they have elected a leader. */
+    /** Retries a request, because the servers reject requests until they have elected a leader. */
     private static <T> T retry(final Callable<T> request) throws Exception
     {
         final long startNs = System.nanoTime();
