@@ -42,6 +42,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.LogProducer;
+import io.synod.ProducerOptions;
 import io.synod.kafka.protocol.Apis;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.Topics;
@@ -213,6 +215,18 @@ class RecordRequestsTest
     }
 
     @Test
+    void continuesAfterBatchesThatAnotherGatewayHasStoredUnderTheSameLeader() throws Exception
+    {
+        assertEquals("0", send(idempotent(7, 0, 0, "a")));
+        try (LogProducer other =
+            cluster.node(0).log(topic + "/0").openProducer("kafka/7", ProducerOptions.defaults().withEpoch(1)).get())
+        {
+            other.append(2, new byte[1]).get();
+        }
+        assertEquals("2", send(idempotent(7, 0, 2, "c")));
+    }
+
+    @Test
     void keepsTheOrderOfOverlappingRequestsToAPartitionThatIsNotOpenYet() throws Exception
     {
         for (int index = 0; index < 100; index++)
@@ -275,7 +289,7 @@ class RecordRequestsTest
 
         final long startNs = System.nanoTime();
         final FetchRequestData more = Wire.fetch(topic, 0, 1000).setMinBytes(500).setMaxWaitMs(200);
-        assertEquals(List.of("0=a"), Wire.textsOf(Wire.only(raw.call(more, 12, FetchResponseData.class))));
+        assertEquals(List.of("0=a"), Wire.textsOf(Wire.fetch(raw, more)));
         assertTrue(System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(200));
     }
 

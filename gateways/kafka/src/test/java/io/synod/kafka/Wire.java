@@ -35,6 +35,8 @@ public final class Wire
     public static final int PRODUCE_VERSION = 9;
     public static final int FETCH_VERSION = 12;
 
+    private static final int FETCH_ATTEMPTS = 60;
+
     private Wire()
     {
     }
@@ -84,7 +86,23 @@ public final class Wire
 
     public static PartitionData fetch(final RawKafka raw, final String topic, final long offset) throws IOException
     {
-        return only(raw.call(fetch(topic, offset, 1 << 20), FETCH_VERSION, FetchResponseData.class));
+        return fetch(raw, fetch(topic, offset, 1 << 20));
+    }
+
+    /** Repeats the request if the gateway has responded before it knew the end or had the records, as clients do. */
+    public static PartitionData fetch(final RawKafka raw, final FetchRequestData request) throws IOException
+    {
+        final long offset = request.topics().get(0).partitions().get(0).fetchOffset();
+        for (int attempt = 1; ; attempt++)
+        {
+            final PartitionData data = only(raw.call(request, FETCH_VERSION, FetchResponseData.class));
+            final boolean isEarly = data.errorCode() == Errors.NOT_LEADER_OR_FOLLOWER.code() ||
+                (data.errorCode() == 0 && data.highWatermark() > offset && FetchResponse.recordsSize(data) == 0);
+            if (!isEarly || attempt == FETCH_ATTEMPTS)
+            {
+                return data;
+            }
+        }
     }
 
     public static PartitionData only(final FetchResponseData response)

@@ -18,6 +18,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
+import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
@@ -112,6 +113,11 @@ final class Exchange
 
     private static ApiMessage errorResponse(final AbstractRequest request, final Throwable failure)
     {
+        if (request instanceof MetadataRequest metadata && metadata.isAllTopics())
+        {
+            // Clients would read the error response as an empty list. They retry if the connection is closed.
+            throw new CompletionException(failure);
+        }
         final AbstractResponse error =
             request.getErrorResponse(KafkaErrors.of(failure).exception(KafkaErrors.messageOf(failure)));
         if (error == null)

@@ -101,10 +101,19 @@ final class BatchWriter
         return epoch;
     }
 
-    /** Whether the writer can take batches. An idle one from an earlier leader has probably been fenced since. */
-    synchronized boolean isUsable(final long currentBallot)
+    /**
+     * Whether the writer can judge the batch. An idle one may have been fenced without noticing: if the leader has
+     * changed, or if the batch leaves a gap, which another gateway may have filled.
+     */
+    synchronized boolean isUsable(final long currentBallot, final Batch batch)
     {
-        return end == null && (currentBallot == leaderBallot || !unfinished.isEmpty());
+        return end == null && (!unfinished.isEmpty() || (currentBallot == leaderBallot && !leavesGap(batch)));
+    }
+
+    private boolean leavesGap(final Batch batch)
+    {
+        return producer != null && batch.isIdempotent() &&
+            numberOf(batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) > nextNumber;
     }
 
     /** Whether the writer has ended, or has neither been given work nor finished any for this long. */

@@ -57,7 +57,7 @@ final class BatchWriters implements AutoCloseable
         while (true)
         {
             final BatchWriter old = writers.get(key);
-            if (old != null && old.isUsable(ballot) && old.epoch() >= epoch)
+            if (old != null && old.isUsable(ballot, batch) && old.epoch() >= epoch)
             {
                 return old.epoch() == epoch ?
                     old.write(batch) : CompletableFuture.failedFuture(Errors.INVALID_PRODUCER_EPOCH.exception());
@@ -71,7 +71,9 @@ final class BatchWriters implements AutoCloseable
             {
                 if (old != null)
                 {
-                    old.end(Errors.INVALID_PRODUCER_EPOCH.exception());
+                    // Another connection may just have given it a batch of the same epoch, which must be retried.
+                    old.end((old.epoch() < epoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_LEADER_OR_FOLLOWER)
+                        .exception());
                 }
                 writer.open(partition.log(), batch, producerExpiry, () -> leaders.isServedHere(partition.info()));
                 return writer.write(batch);

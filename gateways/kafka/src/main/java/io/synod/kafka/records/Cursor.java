@@ -32,6 +32,7 @@ final class Cursor implements CommandHandler, AutoCloseable
 
     private final Partition partition;
     private final Subscription subscription;
+    private final long startOffset;
     private CompletableFuture<Long> endSequence;
     private Predicate<SimpleRecord> sink;
     private long currentOffset;
@@ -40,6 +41,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     Cursor(final Partition partition, final long offset)
     {
         this.partition = partition;
+        startOffset = offset;
         subscription = partition.log().subscribe(offset + 1, this);
     }
 
@@ -57,6 +59,12 @@ final class Cursor implements CommandHandler, AutoCloseable
     long nextOffset()
     {
         return subscription.nextSequence() - 1;
+    }
+
+    /** The offset after the last command that was read, which the local replica may not show yet; 0 if none was. */
+    long deliveredEnd()
+    {
+        return nextOffset() > startOffset ? nextOffset() : 0;
     }
 
     /** The offset of the record that the sink is being given. */

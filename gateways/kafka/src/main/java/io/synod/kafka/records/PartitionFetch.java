@@ -198,8 +198,7 @@ final class PartitionFetch
 
     private long highWatermark(final Fetch.Context context)
     {
-        final long delivered = cursor.nextOffset() > request.fetchOffset() ? cursor.nextOffset() : 0;
-        return Math.max(Math.max(delivered, cursor.endSequence().join() - 1),
+        return Math.max(Math.max(cursor.deliveredEnd(), cursor.endSequence().join() - 1),
             localReplica(context).map(LocalReplica::decidedSequence).orElse(0L));
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +41,10 @@ class SlowClientTest
         final Apis apis = new Apis();
         apis.add(ApiKeys.METADATA, 1, 2, MetadataRequestData.class, request ->
         {
+            if (request.data().topics() == null)
+            {
+                return CompletableFuture.failedFuture(Errors.REQUEST_TIMED_OUT.exception());
+            }
             served.incrementAndGet();
             return CompletableFuture.completedFuture(
                 new MetadataResponseData().setClusterId("x".repeat(RESPONSE_LENGTH)));
@@ -85,9 +90,10 @@ class SlowClientTest
         final int requests = 2000;
         try (KafkaServer server = start(100); RawKafka deaf = new RawKafka(server.port()))
         {
-            for (int index = 0; index < requests; index++)
+            int sent = 0;
+            while (sent < requests && canSend(deaf))
             {
-                deaf.send(new MetadataRequestData(), 2);
+                sent++;
             }
             KafkaCluster.await("the connection to fail", () -> !canSend(deaf));
             KafkaCluster.await("the memory to be released", () -> responses.load() == 0);
@@ -105,6 +111,16 @@ class SlowClientTest
         catch (final IOException ex)
         {
             return false;
+        }
+    }
+
+    @Test
+    void closesTheConnectionInsteadOfListingNoTopicsAfterATimeout() throws Exception
+    {
+        try (KafkaServer server = start(100); RawKafka raw = new RawKafka(server.port()))
+        {
+            raw.send(new MetadataRequestData().setTopics(null), 2);
+            assertTrue(raw.isClosedByGateway());
         }
     }
 
