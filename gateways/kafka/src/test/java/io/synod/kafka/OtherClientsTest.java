@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Codec;
+import io.synod.LogOptions;
 import io.synod.topics.Topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -100,6 +101,8 @@ class OtherClientsTest
     void kcatSendsBatchesOfItsFullSizeAndReadsThemToTheEnd() throws Exception
     {
         final List<String> lines = IntStream.range(0, 30_000).mapToObj(index -> index + "x".repeat(100)).toList();
+        // One replica has no elections, after which kcat would repeat or reorder records.
+        Topics.on(cluster.node(0).logs()).create("lines", 1, LogOptions.defaults().withReplicas(1)).get();
         kcat(lines, "-P -t lines");
         assertEquals(lines, kcat(List.of(), "-C -t lines -e"));
         assertTrue(kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));

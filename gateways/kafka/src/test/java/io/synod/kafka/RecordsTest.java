@@ -94,7 +94,8 @@ class RecordsTest
     @Test
     void storesEveryCompressionWithEveryAcks() throws Exception
     {
-        cluster.createTopic("codecs", 1);
+        // One replica has no elections, which lose or repeat the records of producers that are not idempotent.
+        Topics.on(cluster.node(0).logs()).create("codecs", 1, LogOptions.defaults().withReplicas(1)).get();
         final List<String> sent = new ArrayList<>();
         for (final CompressionType type : CompressionType.values())
         {
