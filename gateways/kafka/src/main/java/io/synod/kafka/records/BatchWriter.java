@@ -29,6 +29,7 @@ import io.synod.kafka.protocol.KafkaErrors;
  * <p>
  * After any failure of the log producer, the writer ends, and the caller needs a new one. Thread-safe.
  */
+@SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
 final class BatchWriter
 {
     /** The result for a batch that is stored, but at no single known offset. */
