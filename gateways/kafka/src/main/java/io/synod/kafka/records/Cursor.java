@@ -22,6 +22,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     /** Leaves a command in the subscription, which delivers it again at the next poll. */
     private static final class Full extends RuntimeException
     {
+        @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace and no other state.
         static final Full INSTANCE = new Full();
 
         private Full()
