@@ -171,6 +171,7 @@ public final class KafkaCluster implements AutoCloseable
         return records;
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // It only polls the condition.
     public static void await(final String what, final Callable<Boolean> condition) throws Exception
     {
         final long startNs = System.nanoTime();

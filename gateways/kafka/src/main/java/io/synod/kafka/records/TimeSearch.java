@@ -71,7 +71,7 @@ final class TimeSearch implements AutoCloseable
         {
             try
             {
-                while (scan.found == NOTHING && subscription.nextSequence() < scan.endSequence)
+                while (scan.found.equals(NOTHING) && subscription.nextSequence() < scan.endSequence)
                 {
                     scan.checkTime();
                     subscription.poll(POLL_LIMIT, POLL_TIMEOUT);
@@ -80,14 +80,14 @@ final class TimeSearch implements AutoCloseable
             }
             finally
             {
-                remember(log, new Bound(scan.timestampMs, scan.found == NOTHING ?
+                remember(log, new Bound(scan.timestampMs, scan.found.equals(NOTHING) ?
                     Math.min(scan.endSequence, subscription.nextSequence()) : scan.found.offset + 1));
             }
         }
         catch (final LogTruncatedException ex)
         {
             remember(log, new Bound(scan.timestampMs, ex.firstSequence()));
-            return scan.found == NOTHING ? search(log, scan) : scan.found;
+            return scan.found.equals(NOTHING) ? search(log, scan) : scan.found;
         }
         catch (final InterruptedException ex)
         {
@@ -151,7 +151,7 @@ final class TimeSearch implements AutoCloseable
             final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
             final int length)
         {
-            if (found == NOTHING)
+            if (found.equals(NOTHING))
             {
                 final long recordMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
                 found = recordMs >= timestampMs ? new Found(sequence - 1, recordMs) : NOTHING;
