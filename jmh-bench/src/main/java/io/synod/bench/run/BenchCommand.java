@@ -1,15 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.io.IOException;
-import java.net.URISyntaxException;
-
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-import io.synod.bench.BenchMain;
 import io.synod.bench.load.RunFailure;
 import io.synod.protocol.ConfigException;
 
@@ -21,7 +17,8 @@ import io.synod.protocol.ConfigException;
         LoadCommands.LeaderKills.class, LoadCommands.Follower.class, PausesCommand.class, SubscribersCommand.class,
         CatchUpCommand.class, EnduranceCommand.class, AnswersCommand.class, WatchesCommand.class, KeysCommand.class,
         NetworkCommand.class, ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class,
-        ListenerCommand.class, LogsCommand.class, LoadCommands.Topic.class, TransactionsCommand.class },
+        ListenerCommand.class, LogsCommand.class, LoadCommands.Topic.class, TransactionsCommand.class,
+        JmhCommand.class },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +
         "with other systems for comparison.")
 public final class BenchCommand implements Runnable
@@ -43,7 +40,6 @@ public final class BenchCommand implements Runnable
         final CommandLine commandLine = new CommandLine(new BenchCommand())
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setExecutionExceptionHandler(BenchCommand::onProblem);
-        commandLine.getSubcommands().get("jmh").setUnmatchedArgumentsAllowed(true);
         commandLine.getSubcommands().get("model").setUnmatchedArgumentsAllowed(true);
         return commandLine;
     }
@@ -58,12 +54,6 @@ public final class BenchCommand implements Runnable
             problem.printStackTrace(commandLine.getErr());
         }
         return isMistake ? USAGE : FAULT;
-    }
-
-    @Command(description = "Runs the JMH microbenchmarks, with JMH's own arguments; see bench jmh -h.")
-    void jmh() throws IOException, URISyntaxException
-    {
-        BenchMain.main(spec.subcommands().get("jmh").getUnmatchedArguments().toArray(String[]::new));
     }
 
     /** Keeps the name of a removed command, so that scripts which call it get a clear error. */

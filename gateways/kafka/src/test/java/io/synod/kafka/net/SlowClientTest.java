@@ -28,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the server does when clients stall, against handlers without a cluster. */
+@Tag("slow")
 @Tag("once")
 class SlowClientTest
 {
