@@ -91,7 +91,7 @@ public final class Attempts
         return ErrorPolicy.isFatal(thrown);
     }
 
-    /** Returns whether the next record has failed. */
+    /** Returns whether the next record has failed at least once. */
     public boolean isFailing()
     {
         return phase != Phase.CLEAR;

@@ -44,7 +44,7 @@ final class ListenerThread implements Listener
     private final AtomicLong passedThrough = new AtomicLong();
     /** The lowest sequence that a thread in {@link #awaitHandled} waits for. Written under the lock. */
     private volatile long awaited = Long.MAX_VALUE;
-    /** Stays true if the handler's failure stops the listener. */
+    /** Whether the handler is running. It stays true if the handler's failure stops the listener. */
     private boolean isInHandler;
 
     /** Thrown to end a poll without consuming the current command, which the subscription then delivers again. */

@@ -78,7 +78,8 @@ public record LogPosition(int logId, long nextSequence, long timeNs)
     }
 
     /**
-     * Returns at most 50 ASCII characters, such as {@code 17@3/1798000000000000000}. Later releases can read them.
+     * Returns the text form, which has at most 50 ASCII characters, such as {@code 17@3/1798000000000000000}. Later
+     * releases can parse it.
      */
     @Override
     public String toString()

@@ -92,7 +92,7 @@ public enum Reason
         };
     }
 
-    /** The default of {@link SynodFailure#isRetrySafe}. */
+    /** The default value of {@link SynodFailure#isRetrySafe} for this reason. */
     boolean isRetrySafe()
     {
         return this != UNKNOWN_OUTCOME && this != RESULT_LOST && this != TIMED_OUT;

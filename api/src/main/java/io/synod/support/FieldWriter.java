@@ -14,8 +14,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Writes little-endian numbers and length-prefixed arrays into a buffer that grows. What exceeds the limit is dropped,
- * and sets {@link #isTooLong}. These bytes are stored in logs and snapshots, so their encoding never changes.
+ * Writes little-endian numbers and length-prefixed arrays into a growing buffer. Data beyond the size limit is dropped,
+ * which sets {@link #isTooLong}. These bytes are stored in logs and snapshots, so their encoding never changes.
  */
 public final class FieldWriter
 {

@@ -23,7 +23,7 @@ final class AppenderLink
 {
     private final NamedLogs logs;
     private final LogInfo info;
-    /** Null after a drop or a restore. */
+    /** The appender's log; null after a drop or a restore. */
     private volatile OrderedLog log;
 
     AppenderLink(final NamedLogs logs, final LogInfo info, final OrderedLog log)

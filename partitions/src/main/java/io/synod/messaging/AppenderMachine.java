@@ -41,7 +41,7 @@ final class AppenderMachine implements MessagingMachine
     static final int BUSY = 3;
     static final int INVALID = 4;
 
-    /** Offsets and targets are never removed, so their number is limited. */
+    /** The maximum number of offsets and targets. It is limited because they are never removed. */
     private static final int MAX_NAMES = 16_384;
     private static final int FORMAT = 1;
     /** The approximate heap size of an offset, or of a target with its empty queue. */

@@ -103,7 +103,10 @@ final class Courier
         links.values().forEach(CourierLink::send);
     }
 
-    /** A follower keeps no links, because their cursors would retain acknowledged messages. */
+    /**
+     * Creates links while this replica leads. A follower keeps none, because their cursors would retain acknowledged
+     * messages.
+     */
     @SuppressWarnings("ReferenceEquality")
     private void updateLinks()
     {

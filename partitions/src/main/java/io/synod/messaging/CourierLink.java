@@ -56,7 +56,7 @@ final class CourierLink
     /** The bytes sent since the last acknowledgement. */
     private long sentBytes;
     private int inFlight;
-    /** Increases with each failure, so that the responses to earlier requests are ignored. */
+    /** Increases with each failure, so that responses to earlier requests can be ignored. */
     private int round;
     private int failures;
     private int pauseTicks;
@@ -290,7 +290,7 @@ final class CourierLink
         out.writeText(queue.target).writeLong(delivered);
     }
 
-    /** Returns null unless messages have waited for some seconds. */
+    /** Returns the alarm text; null unless messages have been waiting for several seconds. */
     String alarm()
     {
         return stalledTicks < ALARM_TICKS ? null : queue.releasedThrough() - delivered() + " messages wait for log " +

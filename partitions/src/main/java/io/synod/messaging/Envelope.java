@@ -35,7 +35,7 @@ final class Envelope
     static final int RELEASE = 4;
     static final int RECEIVED = 5;
     static final int RESULT = 6;
-    /** As a request, it replaces one that the client may not make. */
+    /** The reply to a rejected request. It also replaces a request that the client may not make. */
     static final int REFUSED = 7;
     static final int ARRIVED = 8;
     static final int COUNTS = 9;

@@ -120,7 +120,8 @@ public final class MessageLink
         }
         else if (received > agreed())
         {
-            // Without the sender's state machine, the outbox may hold more of the messages that the target has.
+            // If the sender's state machine was not replayed, its outbox may contain further messages that the target
+            // already has.
             renumber(isExact ? agreed() : received, received);
             report.accept(describeOrphans());
         }

@@ -15,7 +15,7 @@ import io.synod.support.Names;
 /** The replicated state of a sender: a queue for each target, and whether a {@link ConsistentCut} has paused it. */
 final class OutboxState implements MessageOutbox
 {
-    /** A pause expires after this time, because the client that takes the cut may die. */
+    /** The maximum duration of a pause. It expires because the client that takes the cut may die. */
     private static final long PAUSE_NS = 2_000_000_000L;
     private static final long NOT_PAUSED = 0;
 

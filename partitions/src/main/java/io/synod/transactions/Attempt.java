@@ -40,7 +40,7 @@ final class Attempt extends Reads implements AsyncTransaction
     private final WriteBuffer buffer = new WriteBuffer();
     private long marksLength;
     private long keysRead;
-    /** A span that stayed locked for as long as a read may wait. */
+    /** A span that stayed locked until a read timed out. */
     private Span blocked;
 
     Attempt(final StoreClient client)

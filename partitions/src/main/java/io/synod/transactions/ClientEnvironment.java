@@ -32,7 +32,7 @@ record ClientEnvironment(
     Random random,
     long epochOffsetNs)
 {
-    /** Threads exist only while there are tasks, so nothing needs closing. */
+    /** The threads that all clients share. They exist only while there are tasks, so nothing needs closing. */
     private static final class Shared
     {
         private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, Shared::newThread);

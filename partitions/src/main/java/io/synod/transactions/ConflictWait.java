@@ -23,7 +23,10 @@ final class ConflictWait
 {
     private static final int MAX_SPAN_BYTES = 8 << 10;
     private static final long STUCK_PAUSE_NS = 200_000_000L;
-    /** Claims expire after one second, and a waiting query can delay their renewal by 300 ms. */
+    /**
+     * The age at which claims are renewed. They expire after one second, and a waiting query can delay their renewal by
+     * 300 ms.
+     */
     private static final long RENEW_AFTER_NS = 450_000_000L;
 
     final Stamp ticket;
@@ -54,7 +57,7 @@ final class ConflictWait
             {
                 if (verdicts.contains(Verdict.STUCK))
                 {
-                    // Otherwise a partition without a quorum would block keys that it has not locked.
+                    // Release the claims, or a partition without a quorum would block keys that it has not locked.
                     release(List.of());
                     return client.environment.after(STUCK_PAUSE_NS).thenApply(due -> null);
                 }
@@ -80,8 +83,8 @@ final class ConflictWait
     }
 
     /**
-     * Claims are not renewed in every round, because each renewal is a command. A long queue would otherwise slow down
-     * the transaction at its head.
+     * Whether the claims need renewing. They are not renewed in every round, because each renewal is a command, and a
+     * long queue would slow down the transaction at its head.
      */
     boolean isRenewalDue()
     {

@@ -17,7 +17,7 @@ final class PagedKeys extends Spliterators.AbstractSpliterator<KeyValue>
     private static final int PAGE_KEYS = 512;
 
     private final TransactionReads reads;
-    /** Null after the last page. */
+    /** The part of the range that has not been read; null after the last page. */
     private KeyRange rest;
     private List<KeyValue> page = List.of();
     private int next;

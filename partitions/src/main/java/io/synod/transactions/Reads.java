@@ -37,7 +37,10 @@ abstract class Reads implements AsyncTransactionReads
     }
 
     private final Queue<CompletableFuture<?>> reading = new ArrayDeque<>(4);
-    /** Set if a read has failed or a limit was exceeded. It decides the outcome even if the function catches it. */
+    /**
+     * Set if a read has failed or a limit was exceeded. The failure decides the outcome even if the function catches
+     * it.
+     */
     private RuntimeException failure;
     private volatile boolean isOver;
 

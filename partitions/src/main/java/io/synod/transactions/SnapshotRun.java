@@ -21,7 +21,7 @@ final class SnapshotRun<T> implements Run<T>
     private final StoreClient client;
     private final long timeoutNs;
     private final long startNs;
-    /** Completes the result, and therefore runs the caller's callbacks. */
+    /** The executor that completes the result, and therefore runs the caller's callbacks. */
     private final Executor callbacks;
     private final Function<AsyncTransactionReads, CompletionStage<T>> function;
     private volatile Snapshot snapshot;

@@ -25,7 +25,7 @@ final class StoreSurvey
     private final CompletableFuture<StoreSurvey> result = new CompletableFuture<>();
     private final StoreClient client;
     private final boolean looksForGaps;
-    /** Empty for a partition that has not responded. */
+    /** The responses by partition; empty for a partition that has not responded. */
     private final Map<Integer, Optional<Description>> found = new TreeMap<>();
     private final Map<Integer, GapException> gaps = new TreeMap<>();
 
@@ -111,7 +111,7 @@ final class StoreSurvey
             .mapToInt(description -> Math.max(description.next(), description.splitTarget())).max().orElse(0);
     }
 
-    /** A missing partition appears as one that does not respond. */
+    /** Returns the partitions' status. A missing partition is listed as not responding. */
     synchronized List<StorePartition> partitions()
     {
         final Map<Integer, Optional<Description>> all = new TreeMap<>(found);

@@ -43,7 +43,7 @@ final class TransactionRun<T> implements Run<T>
     private final StoreClient client;
     private final long timeoutNs;
     private final long startNs;
-    /** Completes the result, and therefore runs the caller's callbacks. */
+    /** The executor that completes the result, and therefore runs the caller's callbacks. */
     private final Executor callbacks;
     private final boolean isNested = Attempt.isInFunction();
     private final Function<Attempt, CompletionStage<T>> function;

@@ -12,7 +12,7 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 
-/** Memberships with incarnations, for tests. */
+/** Creates memberships with incarnations, for tests. */
 public final class Memberships
 {
     private Memberships()

@@ -40,7 +40,7 @@ public record MemoryRecord(
         DECIDED_ENTRY,
         PROMISE,
         DECIDED_MARK,
-        /** A decided mark with the state of the acceptor. */
+        /** A decided mark that includes the acceptor's state. */
         STATE,
         SNAPSHOT
     }

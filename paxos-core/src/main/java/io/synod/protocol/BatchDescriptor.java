@@ -10,16 +10,18 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The layout of a batch: one command after the other, each aligned to 8 bytes.
+ * The layout of a batch: consecutive commands, each aligned to 8 bytes.
+ *
  * <pre>
  *    0               8               16      20      24
  *   +---------------+---------------+-------+-------+- - - - - - - - - - - - -+
  *   | sessionId     | requestId     | length| zero  | command ...  | 0 to 7 zeros
  *   +---------------+---------------+-------+-------+- - - - - - - - - - - - -+
  * </pre>
- * All little-endian. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}; that of a
- * {@link EntryKind#SESSION_OPEN} is {@code owner(8)}, or empty if the session is anybody's. Release 0.0.3 uses only
- * the lower half of the owner. In a producer's session, a {@link ProducerDescriptor} follows the owner.
+ * <p>
+ * All fields are little-endian. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A
+ * {@link EntryKind#SESSION_OPEN} body is {@code owner(8)}, or empty if the session has no owner. Release 0.0.3 uses
+ * only the lower 32 bits of the owner. In a producer's session, a {@link ProducerDescriptor} follows the owner.
  */
 @Internal
 public final class BatchDescriptor

@@ -25,7 +25,7 @@ public final class EntryKind
     /** Replaces the membership. */
     public static final byte MEMBERSHIP = 5;
 
-    /** Moves or removes the position of a named subscription. */
+    /** Updates or removes the position of a named subscription. */
     public static final byte SUBSCRIPTION = 6;
 
     /**

@@ -12,7 +12,7 @@ import io.synod.annotation.Internal;
 @Internal
 public final class PromisePart extends LogExtent
 {
-    /** With this many headers the message fits into one datagram of 1,408 bytes. */
+    /** The maximum number of headers in a part. With this many, the message fits into one datagram of 1,408 bytes. */
     public static final int MAX_HEADERS = 32;
 
     private final long[] slots = new long[MAX_HEADERS];

@@ -13,7 +13,7 @@ public final class SlotSearch
     @FunctionalInterface
     public interface Condition
     {
-        /** Once false for a slot, it is false for all later ones. */
+        /** Tests a slot. If the condition is false for one slot, it must be false for all later ones. */
         boolean holdsFor(long slot);
     }
 

@@ -42,7 +42,7 @@ final class Follower extends ReplicaPart
         return true;
     }
 
-    /** Phase 1b. */
+    /** Handles a prepare (phase 1b). */
     void onPrepare(final long ballot, final long fromSlot)
     {
         if (ballot > acceptor.promisedBallot())
@@ -72,7 +72,7 @@ final class Follower extends ReplicaPart
         catchUp.onAccept(from, step.nowNs());
     }
 
-    /** Phase 2b. */
+    /** Handles an accept (phase 2b). */
     void onAccept(final long streamFrom, final long fence, final long leaderDecided, final Entry entry)
     {
         final long ballot = entry.ballot();
@@ -111,7 +111,7 @@ final class Follower extends ReplicaPart
             links.decidedThrough(leader) : Slot.NONE;
     }
 
-    /** Phase 2b for a value that this member should hold already. */
+    /** Handles a re-accept: phase 2b for a value that this member should already have. */
     void onReAccept(final long streamFrom, final long fence, final long leaderDecided, final Entry entry)
     {
         final long ballot = entry.ballot();
@@ -197,7 +197,10 @@ final class Follower extends ReplicaPart
         return true;
     }
 
-    /** A fetch by the candidate that has this member's promise shows that its campaign is still in progress. */
+    /**
+     * Handles a fetch. If it comes from the candidate that has this member's promise, that campaign is still in
+     * progress.
+     */
     void onFetch(final int from)
     {
         final boolean isPromised = Ballot.memberId(acceptor.promisedBallot()) == from &&

@@ -105,7 +105,7 @@ final class Heartbeats extends ReplicaPart
             {
                 return 0;
             }
-            // The node is alive, but its replica is not running, or messages were lost.
+            // The peer's node is alive, but its replica is not running, or messages were lost.
             restNs = isNeeded ? config.timing().leaderTimeoutNs() : restNs;
         }
         return restNs;

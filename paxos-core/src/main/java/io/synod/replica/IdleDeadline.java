@@ -53,7 +53,10 @@ final class IdleDeadline extends ReplicaPart
             memberRole.isLeader() && !elector.isLeaderAlive(nowNs);
     }
 
-    /** Followers that are waiting for their turn to campaign must not take CPU time from the running campaigns. */
+    /**
+     * Returns how long a follower can sleep. Followers that are waiting for their turn to campaign must not use CPU
+     * time that the running campaigns need.
+     */
     private long followerRestNs()
     {
         if (elector.isLeaderAlive(step.nowNs()) || !elector.mayCampaign(step.nowNs()))

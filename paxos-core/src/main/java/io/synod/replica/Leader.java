@@ -168,7 +168,7 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalWithoutRoom() : result;
     }
 
-    /** A lack of space that may be temporary is reported as back pressure, not as a full disk. */
+    /** Returns the code for a lack of journal space. If that may be temporary, it is back pressure, not a full disk. */
     private long refusalWithoutRoom()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
@@ -181,7 +181,10 @@ final class Leader extends ReplicaPart
         return refusal != 0 ? refusal : propose(proposer.makeOpen(pipeline.nextSlot(), owner, step.timeNs()));
     }
 
-    /** Closes the producer's previous session first, which fences that session and makes the last number exact. */
+    /**
+     * Opens a producer's session. It first closes the producer's previous session, which fences that session and makes
+     * the last number exact.
+     */
     long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
     {
         final ProducerTable producers = proposer.producers();

@@ -103,7 +103,7 @@ public final class ReplicaView extends ReplicaPart
         return log.marks.markedThrough();
     }
 
-    /** The end position of that mark, which takes effect once it is durable. */
+    /** The end position of the last decided mark, which takes effect once it is durable. */
     public long markPosition()
     {
         return log.marks.markPosition();

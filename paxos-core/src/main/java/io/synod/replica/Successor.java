@@ -11,7 +11,8 @@ import io.synod.protocol.MemberSet;
 final class Successor extends ReplicaPart
 {
     /**
-     * The delay doubles at most this many times. It starts short, because the first attempt may only have been slow.
+     * The maximum number of times that the retry delay doubles. The delay starts short, because the first attempt may
+     * only have been slow.
      */
     private static final int MAX_BACKOFF = 6;
     private static final int LAST_CHOICE = 1 << 20;

@@ -9,7 +9,9 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class FetchTimer
 {
-    /** Accepts may keep arriving indefinitely, so they extend the wait to at most this many timeouts. */
+    /**
+     * Accepts may keep arriving indefinitely, so they can extend the wait for a fetch to at most this many timeouts.
+     */
     private static final int MAX_TIMEOUTS_BEHIND_ACCEPTS = 8;
 
     /** One round trip for the request and its response, and two for the transport to detect and repair a loss. */
@@ -98,7 +100,8 @@ public final class FetchTimer
         final long patientNs = Math.max(timeoutNs + deliveryNs, ROUND_TRIPS_TO_RESPOND * times.roundTripNs(peer));
         final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < patientNs &&
             nowNs - progressNs < MAX_TIMEOUTS_BEHIND_ACCEPTS * patientNs;
-        // Backoff is for a slow link. It must not multiply the time for a repair, because an election may be waiting.
+        // Backoff is meant for slow links. It must not multiply the time to repair a loss, because an election may be
+        // waiting.
         final long repairNs = deliveryNs > 0 ? times.repairNs() : 0;
         return !isQueued &&
             nowNs - progressNs >= repairNs + times.backedOffNs(peer, patientNs - repairNs, expiries, nowNs);

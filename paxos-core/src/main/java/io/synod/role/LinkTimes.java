@@ -21,7 +21,7 @@ public final class LinkTimes
     /** An entry up to this length takes less than a heartbeat interval on the slowest link that the design assumes. */
     public static final int SHORT_LENGTH = 4096;
 
-    /** The time per byte on that link, at 1 Mbit/s. Slower links rely on backoff. */
+    /** The transmission time per byte on that slowest link, at 1 Mbit/s. Slower links rely on backoff. */
     public static final long NS_PER_BYTE = 8_000;
 
     /** The maximum number of times that a timeout doubles. */
@@ -77,7 +77,7 @@ public final class LinkTimes
         {
             arrivedNs[peer] = nowNs;
             final long sampleNs = nowNs - echoNs[peer];
-            // Slightly below 0 on a short link if the peer's clock is faster.
+            // A sample can be slightly negative on a short link, if the peer's clock runs faster.
             if (echoNs[peer] != 0 && sampleNs > -timing.leaderTimeoutNs() &&
                 sampleNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs())
             {
@@ -104,7 +104,8 @@ public final class LinkTimes
     public long echoNs(final int peer, final long nowNs)
     {
         final long heldNs = nowNs - arrivedNs[peer];
-        // Pulses can keep a peer alive for hours, during which the two clocks drift apart by more than a round trip.
+        // Omit an old echo. Pulses can keep a peer alive for hours, during which the two clocks drift apart by more
+        // than a round trip.
         final boolean isRecent = heldNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs();
         return sentNs[peer] != 0 && isRecent && links.isHeard(peer, nowNs) ? sentNs[peer] + heldNs : 0;
     }

@@ -21,7 +21,10 @@ import io.synod.protocol.Verify;
 @Internal
 public final class PeerCursor
 {
-    /** As in TCP's fast retransmit (RFC 5681, 3.2): one or two gaps may come from reordering, three mean a loss. */
+    /**
+     * The number of gap messages that trigger a retransmission. As in TCP's fast retransmit (RFC 5681, 3.2), one or two
+     * may come from reordering, but three mean a loss.
+     */
     private static final int GAPS_TO_REWIND = 3;
 
     /** If no accept was sent for this long, a heartbeat carries the leader's {@code decidedThrough} to the peer. */
@@ -48,7 +51,10 @@ public final class PeerCursor
     private long progressNs;
     private int gapCount;
     private long rewoundNs;
-    /** After a timeout, only one accept is sent until the peer responds, so that a dead link costs little. */
+    /**
+     * Whether only one accept may be in flight. That is the case after a timeout, until the peer responds, so that a
+     * dead link costs little.
+     */
     private boolean isProbing;
     /** The number of probes since the last progress, and whether a gap may still arrive in response to the last one. */
     private int probes;
@@ -262,7 +268,7 @@ public final class PeerCursor
             nextSlot = Math.max(nextSlot, slot);
             isInDoubt &= wasDown && slot < nextSlot;
             wasDown = isInDoubt;
-            // If in doubt, the next probe is due at once.
+            // If the data in flight may be lost, the next probe is due at once.
             progressNs = isInDoubt ? nowNs - times.retransmitNs(peer) : nowNs;
             gapCount = 0;
             isProbing = isInDoubt;

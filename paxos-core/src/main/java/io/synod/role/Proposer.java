@@ -219,7 +219,7 @@ public final class Proposer
     }
 
     /**
-     * Makes an entry without a body: {@link EntryKind#NO_OP}, {@link EntryKind#SESSION_OPEN} or
+     * Creates an entry without a body: {@link EntryKind#NO_OP}, {@link EntryKind#SESSION_OPEN} or
      * {@link EntryKind#RESTORED}.
      */
     public Entry makeEmpty(final long slot, final byte kind, final long timeNs)
@@ -232,7 +232,7 @@ public final class Proposer
         return entry;
     }
 
-    /** Makes an entry that opens a session for an owner, as in {@link SessionTable#ownerOf}. */
+    /** Creates an entry that opens a session for an owner, as in {@link SessionTable#ownerOf}. */
     public Entry makeOpen(final long slot, final long owner, final long timeNs)
     {
         if (owner == 0)
@@ -250,7 +250,9 @@ public final class Proposer
         return entry;
     }
 
-    /** Makes an entry that opens a session for a producer, given as a {@link io.synod.protocol.ProducerDescriptor}. */
+    /**
+     * Creates an entry that opens a session for a producer, given as a {@link io.synod.protocol.ProducerDescriptor}.
+     */
     public Entry makeOpen(final long slot, final long owner, final DirectBuffer producer, final long timeNs)
     {
         final int length = BatchDescriptor.OPEN_LENGTH + producer.capacity();
@@ -265,7 +267,7 @@ public final class Proposer
         return entry;
     }
 
-    /** Makes an entry that closes a session as {@link BatchDescriptor#CLOSED} or {@link BatchDescriptor#EXPIRED}. */
+    /** Creates an entry that closes a session as {@link BatchDescriptor#CLOSED} or {@link BatchDescriptor#EXPIRED}. */
     public Entry makeClose(final long slot, final long sessionId, final int reason, final long timeNs)
     {
         final int offset = journal.openBody(BatchDescriptor.CLOSE_LENGTH);
@@ -279,7 +281,7 @@ public final class Proposer
         return entry;
     }
 
-    /** Makes an entry that saves the next sequence that a named subscription needs; 0 removes the name. */
+    /** Creates an entry that saves the next sequence that a named subscription needs; 0 removes the name. */
     public Entry makeSubscription(
         final long slot,
         final long neededSequence,
@@ -298,7 +300,7 @@ public final class Proposer
         return make(slot, EntryKind.SUBSCRIPTION, timeNs).body(journal.bodyBuffer(), offset, length);
     }
 
-    /** Makes an entry that replaces the membership by a {@link io.synod.protocol.MembershipDescriptor}. */
+    /** Creates an entry that replaces the membership with a {@link io.synod.protocol.MembershipDescriptor}. */
     public Entry makeMembership(
         final long slot, final DirectBuffer buffer, final int offset, final int length, final long timeNs)
     {

@@ -29,7 +29,7 @@ public final class ReadRounds
     private long sentNs;
     private long answered;
 
-    /** A round without an answer is sent again after {@code retryNs}. */
+    /** {@code retryNs} is the time after which an unanswered round is sent again. */
     public ReadRounds(
         final int memberId, final Group group, final Links links, final ReadLease lease, final long retryNs)
     {

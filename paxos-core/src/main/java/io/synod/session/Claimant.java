@@ -20,7 +20,7 @@ public record Claimant(String name, boolean isAdministrator)
         return name.isEmpty();
     }
 
-    /** Whether it may move or remove a subscription with this owner. */
+    /** Whether this client may update or remove a subscription that has the given owner. */
     public boolean mayChange(final String owner)
     {
         return isAdministrator || name.equals(owner);

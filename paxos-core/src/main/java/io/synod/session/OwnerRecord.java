@@ -47,7 +47,7 @@ public final class OwnerRecord
         return buffer.getStringWithoutLengthAscii(offset + OWNER_OFFSET, length - OWNER_OFFSET);
     }
 
-    /** Makes the record for a subscription with this {@link #keyOf key}. */
+    /** Creates the record for the subscription with this {@link #keyOf key}. */
     static DirectBuffer of(final byte[] key, final String owner)
     {
         final UnsafeBuffer record = new UnsafeBuffer(new byte[OWNER_OFFSET + owner.length()]);

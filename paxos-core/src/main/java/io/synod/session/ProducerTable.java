@@ -17,7 +17,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /**
  * The producers of a log, as part of its {@link SessionTable}. A producer is a name for a series of sessions, of which
  * at most one is open. The table changes only when such a session opens or closes, so it adds no cost to commands.
- * Expiry uses replicated time, so it too depends only on the log.
+ * Names expire by replicated time, so all members expire them at the same slot.
  */
 public final class ProducerTable
 {
@@ -25,15 +25,15 @@ public final class ProducerTable
     public static final int MAX_PRODUCERS = 10_000;
 
     /**
-     * The length of the header before each producer in a snapshot. The header consists of a zero, which is never a
-     * session id, the producer's session id, and its time.
+     * The length of the header before each producer in a snapshot. The header has three longs: 0 (which is never a
+     * session id), the producer's session id, and its time.
      */
     static final int HEAD_LENGTH = 3 * Long.BYTES;
 
     private static final long NO_SESSION = 0;
 
     /**
-     * One name.
+     * The table's entry for one producer name.
      *
      * @param sessionId the open session; 0 if there is none.
      * @param timeNs    when its last session opened or closed.
@@ -58,7 +58,10 @@ public final class ProducerTable
     /** A lower bound for the time at which any name expires. */
     private long firstExpiryNs = Long.MAX_VALUE;
 
-    /** The number of names. Expired names count until a new name is added, so it never returns to 0. */
+    /**
+     * The number of names. Expired names are removed only when a new one is added, so a table that has had a producer
+     * is never empty again.
+     */
     public int size()
     {
         return size;

@@ -76,7 +76,10 @@ public final class RecentSequences
         runCount++;
     }
 
-    /** The sequence of the command with a number up to {@link #lastNumber}, or {@link #UNKNOWN}. */
+    /**
+     * Returns the sequence of the command with this number, or {@link #UNKNOWN}. The number must not exceed
+     * {@link #lastNumber}.
+     */
     public long sequenceOf(final long number)
     {
         int run = runCount - 1;

@@ -32,7 +32,10 @@ public final class SavedPositions
         private long nextSequence;
         private long timeNs;
         private String owner = "";
-        /** Computed lazily. A cluster without credentials never needs it. */
+        /**
+         * The name's hash for an {@link OwnerRecord}. It is computed lazily, because a cluster without credentials
+         * never needs it.
+         */
         private byte[] key;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
@@ -193,7 +196,7 @@ public final class SavedPositions
         return all[i].owner;
     }
 
-    /** The {@link OwnerRecord} that gives the name at an index to an owner. */
+    /** Returns the {@link OwnerRecord} that assigns an owner to the name at index {@code i}. */
     public DirectBuffer ownerRecord(final int i, final String owner)
     {
         return OwnerRecord.of(all[i].key(), owner);

@@ -32,14 +32,14 @@ public final class SessionTable
     private long[] ids;
     private long[] lastRequestIds;
     private long[] lastTimesNs;
-    /** As in {@link BatchDescriptor#owner}. */
+    /** The owner of each session, as in {@link BatchDescriptor#owner}. */
     private long[] owners;
     /** The ring of each open session; null in a free bucket. */
     private long[][] sequences;
     private int openSessions;
     private int lastFound;
 
-    /** The copy that is being made; null if there is none. */
+    /** The copy in progress; null if there is none. */
     private SessionsCopy copy;
 
     /**
@@ -369,7 +369,7 @@ public final class SessionTable
         return i;
     }
 
-    /** Rehashing moves all sessions, so a copy in progress is completed first. */
+    /** Enlarges the table. Rehashing moves all sessions, so a copy in progress is completed first. */
     private void grow()
     {
         for (int i = 0; i < ids.length; i++)
@@ -397,7 +397,10 @@ public final class SessionTable
         }
     }
 
-    /** Ignores a session that is not open: the log may hold both its owner's close and its expiry. */
+    /**
+     * Closes a session, if it is open. It may not be, because the log can contain both its owner's close and its
+     * expiry.
+     */
     private void close(final long sessionId, final long timeNs)
     {
         int hole = find(sessionId);

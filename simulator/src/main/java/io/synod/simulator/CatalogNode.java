@@ -19,14 +19,17 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.MemberOrder;
 
-/** The directories of one of the {@link WholeNodes}, and the production agent that opens and deletes them. */
+/**
+ * One node in the {@link WholeNodes} simulation: its replicas' directories, and the production catalog agent that opens
+ * and deletes them.
+ */
 final class CatalogNode implements Replicas, SimNode.Tenant
 {
     private static final long TICK_NS = 20_000_000L;
     private static final long DISK_NS = 5_000_000L;
 
     final int id;
-    /** By log id, including the main log. Empty if the machine is not in use. */
+    /** The replicas' directories by log id, including the main log's. Empty if the node is not in use. */
     final NavigableMap<Integer, CatalogReplica> directories = new TreeMap<>();
     final CatalogSalvage salvage;
 
@@ -41,7 +44,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private NodeReadiness readiness;
     private LogClient client;
     private CatalogMachine machine;
-    /** The ids of the logs that were in use when the node last started. The node must not found any of them. */
+    /** The ids of the logs that existed when the node last started. The node must not bootstrap any of them again. */
     private List<Integer> formedAtStart = List.of();
     private boolean isInUse;
     private boolean isCatalogChanged;
@@ -61,7 +64,10 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         node.host(this);
     }
 
-    /** Starts an empty node if it is one of the main log's founders. With no founders, it asks for admission. */
+    /**
+     * Starts this node with an empty disk, if it is among the main log's initial members, {@code founders}. If that set
+     * is empty, the node starts too, and asks to join the running cluster.
+     */
     void install(final long founders)
     {
         if (founders == MemberSet.EMPTY || MemberSet.contains(founders, id))

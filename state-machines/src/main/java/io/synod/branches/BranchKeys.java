@@ -57,7 +57,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/positions/" + consumer;
     }
 
-    /** Exists, forever, for a branch whose record had the verdict commit when it was purged. */
+    /** The key that permanently records a branch's commit after the branch's record has been purged. */
     public String committed(final String id)
     {
         return ROOT + application + "/committed/" + id;

@@ -28,7 +28,10 @@ public final class ClusterView
     private static final long FRESH_NS = 2_000_000_000L;
     private static final Duration MAX_TRANSFER = Duration.ofSeconds(5);
     private static final Duration MAX_ANSWER = Duration.ofSeconds(2);
-    /** A live leader responds well within this time. Without a leader, clients wait this long. */
+    /**
+     * The timeout for the leader's status. A live leader responds much sooner. Without a leader, clients wait this
+     * long.
+     */
     private static final Duration MAX_LEADER_ANSWER = Duration.ofMillis(700);
 
     /** Null if the gateway does not run in a member's process. */

@@ -43,7 +43,7 @@ import io.synod.store.StoreStatus;
  */
 public final class EtcdGateway implements AutoCloseable
 {
-    /** As in etcd: 1.5 MiB plus gRPC and request overhead. The store's limits are lower. */
+    /** The maximum message size, as in etcd: 1.5 MiB plus gRPC and request overhead. The store's limits are lower. */
     private static final int MAX_REQUEST_BYTES = 2 << 20;
     private static final int MAX_COMMAND_BYTES = 1600 << 10;
     private static final int HEAD_BYTES = 4 << 10;

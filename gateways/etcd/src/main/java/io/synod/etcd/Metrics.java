@@ -17,7 +17,7 @@ import io.synod.store.StoreStatus;
  */
 final class Metrics
 {
-    /** Shorter than Prometheus's scrape timeout. */
+    /** How long to wait for the store's metrics. This is shorter than Prometheus's scrape timeout. */
     private static final long PATIENCE_SECONDS = 3;
 
     private final LeaderWatch leader;

@@ -35,7 +35,7 @@ import io.synod.transport.aeron.Daemon;
  */
 final class Passwords
 {
-    /** etcd's default. */
+    /** The default bcrypt cost, as in etcd. */
     static final int DEFAULT_COST = 10;
 
     private static final Pattern BCRYPT = Pattern.compile("\\$2[aby]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");

@@ -43,7 +43,10 @@ import io.synod.support.Causes;
  */
 record StoreCopy(Store store, Access access)
 {
-    /** If compaction overtakes the watch, the copy is retried with a quarter as much history. */
+    /**
+     * The maximum number of attempts. If compaction overtakes the watch, the copy is retried with a quarter as much
+     * history.
+     */
     private static final int MAX_TRIES = 8;
     private static final int LEASES_AT_ONCE = 32;
 

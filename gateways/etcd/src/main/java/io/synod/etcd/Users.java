@@ -41,7 +41,9 @@ final class Users
     final boolean isEnabled;
     /** etcd's auth revision, which counts all changes except enabling authentication. */
     final long revision;
-    /** Random, and new each time authentication is enabled. It is not a secret, though 0.0.3 used it as one. */
+    /**
+     * A random value that changes each time authentication is enabled. It is not a secret, though 0.0.3 used it as one.
+     */
     final ByteString epoch;
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;

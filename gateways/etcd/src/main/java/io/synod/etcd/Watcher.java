@@ -105,7 +105,7 @@ final class Watcher implements WatchListener
         return wasIdle && request.getProgressNotify() && !isPaused();
     }
 
-    /** Batching revisions lets a watch that starts in the past catch up in few messages. */
+    /** Returns true, because batching revisions lets a watch that starts in the past catch up in few messages. */
     @Override
     public boolean takesManyRevisions()
     {

@@ -22,7 +22,8 @@ final class Clients implements TreeChannel.Listener
     /** How often the gateway reports its active sessions to the members. */
     static final long TOUCH_MS = 1_000;
     /**
-     * If the members do not respond for this long, clients should move to another server before their sessions expire.
+     * The maximum time without a response from the members. After it, clients should move to another server before
+     * their sessions expire.
      */
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
     /** How long handshakes may wait for a leader. An election takes less time, so most clients do not notice it. */

@@ -47,7 +47,7 @@ final class TreeChannel implements TreeFollower
     {
     }
 
-    /** Limits the queued steps, because each keeps an old version of the tree in memory. */
+    /** The maximum number of queued steps. It is limited because each keeps an old version of the tree in memory. */
     private static final int MAX_UNSEEN = 64;
     /** Well below the 4,096 commands at which the log blocks the sender, because a few commands ignore this limit. */
     static final int MAX_PENDING = 3_000;

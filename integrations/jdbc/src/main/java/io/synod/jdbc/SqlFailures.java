@@ -14,9 +14,11 @@ import java.util.stream.Stream;
 /** Classifies exceptions by the SQL states in their chain of causes. */
 final class SqlFailures
 {
-    /** Bounds the walk through a circular chain. */
+    /** Limits the walk through the causes, which may form a cycle. */
     private static final int MAX_CAUSES = 32;
-    /** A cancelled statement and a lock timeout in PostgreSQL; an interrupted statement in MariaDB. */
+    /**
+     * Timeout states: a cancelled statement and a lock timeout in PostgreSQL, and an interrupted statement in MariaDB.
+     */
     private static final List<String> TIMEOUTS = List.of("57014", "55P03", "70100");
     /**
      * Transient states: connection errors, a read-only server, an idle timeout, serialization failures and deadlocks,
@@ -44,7 +46,9 @@ final class SqlFailures
      * definer.
      */
     private static final List<Integer> CODES_OF_ALL_RECORDS = List.of(1356, 1364, 1449);
-    /** PostgreSQL reports a malformed value of some types as a syntax error, like malformed SQL. */
+    /**
+     * The syntax error state, which PostgreSQL reports for malformed SQL, but also for a malformed value of some types.
+     */
     private static final String SYNTAX_ERROR = "42601";
     /**
      * The PostgreSQL source files that parse those types. Unlike the error message, their names do not depend on the

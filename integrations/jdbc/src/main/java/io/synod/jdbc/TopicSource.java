@@ -28,7 +28,7 @@ import io.synod.topics.Topics;
 /** The partitions of a topic that its consumer group assigns to this instance. */
 final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentListener
 {
-    /** A partition is paused by reading from a sequence that it will never reach. */
+    /** A sequence that no partition will reach. A partition is paused by seeking to it. */
     private static final long NEVER = 1L << 60;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 

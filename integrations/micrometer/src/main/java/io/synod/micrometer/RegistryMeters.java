@@ -24,7 +24,7 @@ import io.synod.transport.client.Histogram;
 final class RegistryMeters
 {
     private static final double NANOS = 1_000_000_000;
-    /** The last bucket has no limit. */
+    /** The upper limits of the histogram's buckets, except for the last bucket, which has none. */
     private static final long[] LIMITS_NS = IntStream.range(0, Histogram.buckets() - 1)
         .mapToLong(bucket -> Math.round(NANOS * Histogram.limitSeconds(bucket))).toArray();
 
@@ -43,7 +43,7 @@ final class RegistryMeters
     {
         private volatile double value;
         private TimerCopy times;
-        /** Null if the registry has refused it. */
+        /** The registered meter; null if the registry has refused it. */
         private Meter meter;
     }
 

@@ -9,7 +9,10 @@ import org.springframework.context.SmartLifecycle;
 /** When and how listeners and sinks stop. */
 final class Shutdown
 {
-    /** Higher phases stop first. Boot's web server drains and stops at 1,024 and 2,048 below the default. */
+    /**
+     * The lifecycle phase. Higher phases stop first. Boot's web server drains and stops at 1,024 and 2,048 below the
+     * default.
+     */
     static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
     private Shutdown()

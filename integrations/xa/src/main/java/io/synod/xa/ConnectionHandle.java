@@ -23,7 +23,10 @@ final class ConnectionHandle implements InvocationHandler
 
     private final PooledConnection pooled;
     private final Runnable onClose;
-    /** Concurrent, because {@link #cancel} must not wait for a thread that is blocked in the driver. */
+    /**
+     * The open statements. The queue is concurrent, because {@link #cancel} must not wait for a thread that is blocked
+     * in the driver.
+     */
     private final Queue<Statement> statements = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private int created;

@@ -99,7 +99,7 @@ final class DecisionLog
         }
     }
 
-    /** The result for a process without a lease. It advises a retry only if one can succeed. */
+    /** Returns the result for a process that has lost its lease. It advises a retry only if one can succeed. */
     Result fenced()
     {
         final String cause = obstacle;

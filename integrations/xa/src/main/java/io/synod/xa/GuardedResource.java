@@ -291,7 +291,10 @@ final class GuardedResource implements XAResource
         return delegate.recover(flags);
     }
 
-    /** Neither PostgreSQL nor MariaDB lets a second connection join a branch. */
+    /**
+     * Only the same object is the same resource manager, because neither PostgreSQL nor MariaDB lets a second
+     * connection join a branch.
+     */
     @Override
     public boolean isSameRM(final XAResource other)
     {

@@ -61,7 +61,10 @@ import io.synod.store.Store;
  */
 public final class SynodXa implements AutoCloseable
 {
-    /** Another application that is running, with a similar lease, finishes its branches sooner than this. */
+    /**
+     * The number of lease TTLs after which a foreign branch is reported. Another running application with a similar
+     * lease finishes its branches sooner.
+     */
     private static final int FOREIGN_AFTER_TTLS = 3;
 
     private final Coordinator coordinator;

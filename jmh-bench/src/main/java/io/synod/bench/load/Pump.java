@@ -20,9 +20,9 @@ final class Pump implements Client.Acks
 {
     /** Commands offered in a row before acknowledgements are polled again. */
     private static final int BURST = 64;
-    /** The last quarter of a fixed warm-up runs with the load's own window. */
+    /** The last of this many parts of a fixed warm-up runs with the load's own window. */
     private static final int LAST_PART = 4;
-    /** The measured time is counted in this many parts, to show an unsteady rate. */
+    /** The measured time is divided into this many parts, to detect an unsteady rate. */
     private static final int PARTS = 4;
     private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
     /** Stop sleeping this long before a command is due, because Linux wakes a thread later than requested. */

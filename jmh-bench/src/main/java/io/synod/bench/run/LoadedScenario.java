@@ -21,7 +21,7 @@ abstract class LoadedScenario extends ClusterScenario
     static final Duration SETTLING = Duration.ofSeconds(2);
     static final String DECIDED = "decidedSequence";
 
-    /** Only an upper limit: the load ends with the measurement. */
+    /** An upper limit for the duration of the load, which normally ends with the measurement. */
     private static final int MAX_SECONDS = 3600;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(30);

@@ -30,7 +30,7 @@ import io.synod.bench.load.RunFailure;
 final class ReadProbe implements CommandHandler
 {
     private static final int POLL_LIMIT = 1024;
-    /** Long enough for all threads to fall asleep between two commands. */
+    /** The pause between two commands. It is long enough for all threads to fall asleep. */
     private static final long GAP_NS = 2_000_000;
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 

@@ -18,7 +18,7 @@ abstract class ZooKeeperScenario extends ClusterScenario
     @Option(names = "--payload", description = "Data size per znode in bytes (default: ${DEFAULT-VALUE}).")
     int payload = PAYLOAD;
 
-    /** As {@link #onCluster}, but without the settings, which are Synod's. */
+    /** Like {@link #onCluster}, for a ZooKeeper cluster. It omits the member options, which apply only to Synod. */
     final void onZooKeeper(final Cluster.Measurement measurement) throws Exception
     {
         onCluster(ZOOKEEPER, Map.of(), options.tunedJvmOptions(), measurement);

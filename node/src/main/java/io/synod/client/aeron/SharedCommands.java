@@ -13,16 +13,19 @@ import io.synod.transport.client.SubscriptionCredit;
 
 /**
  * The single stream on which members send commands to all of this process's subscriptions to named logs. Each frame
- * moves to its connection's inbox immediately, so that a slow subscriber delays no other; credit bounds each inbox.
- * Only for the thread that does the shared work.
+ * moves to its connection's inbox immediately, so that a slow subscriber delays no other. Flow control credit limits
+ * the size of each inbox. Only the thread that runs the shared channels may use this class.
  */
 final class SharedCommands
 {
     static final int MAX_WINDOW = 1 << 20;
 
-    /** The total of all subscriptions' windows, unless there are more than 512. */
+    /**
+     * The bytes that all subscriptions' windows share. With more than 512 subscriptions, each still gets the minimum
+     * window, so the total is larger.
+     */
     private static final int ALL_WINDOWS = 16 << 20;
-    /** A poll reads the stream of one member. */
+    /** The maximum number of polls per {@link #receive}. Each poll reads from only one member. */
     private static final int MAX_POLLS = 16;
 
     private final LongFunction<ClientConnection> connections;

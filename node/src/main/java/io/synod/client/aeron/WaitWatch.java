@@ -18,7 +18,7 @@ final class WaitWatch
 
     private final WaitDiagnosis diagnosis;
     private final SharedChannels channels;
-    /** Null for log 0. */
+    /** The route of a named log; null for the main log. */
     private final LogRoute route;
     private boolean wasLeaderless;
     private long checkedNs = System.nanoTime() - CHECK_INTERVAL_NS;
@@ -43,8 +43,8 @@ final class WaitWatch
     /**
      * Records the state of the connection.
      *
-     * @param who      what is waiting, for the log.
-     * @param obstacle a code of {@link Appender}; 0 if nothing waits, or nothing is in its way.
+     * @param who      describes what is waiting, for warnings.
+     * @param obstacle an {@link Appender} code; 0 if nothing is waiting, or nothing blocks it.
      */
     void update(final long nowNs, final String who, final long obstacle, final Members members)
     {

@@ -24,7 +24,7 @@ final class CommitTrail
     private final Deque<Progress.Trace> commits = new ArrayDeque<>();
     private int length;
     private long position;
-    /** The trail has all commits after this position. It is unknown between a snapshot and the next command. */
+    /** The trail has all commits after this position, which is unknown between a snapshot and the next command. */
     private long completeAfter = UNKNOWN;
 
     void onSequence(final long sequence)

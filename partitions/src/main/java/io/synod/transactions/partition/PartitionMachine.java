@@ -35,7 +35,10 @@ final class PartitionMachine implements MessagingMachine
     private static final long SWEEP_TIMER = 2;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
-    /** A command is short only up to this number of locks and claims, because it compares its keys with all of them. */
+    /**
+     * The maximum number of locks and claims with which a command can be short, because it compares its keys with all
+     * of them.
+     */
     private static final int MAX_SHORT_SEARCH = 128;
 
     /** Holds the keys, and serves watches. It never gets a command. */
@@ -291,7 +294,7 @@ final class PartitionMachine implements MessagingMachine
         return locks.all().size() + claims.size() <= MAX_SHORT_SEARCH;
     }
 
-    /** During a split, releasing a lock may start the copy. */
+    /** A vote or decision is not short during a split, because releasing a lock may then start the copy. */
     @Override
     public boolean isShortMessage(final byte[] message)
     {

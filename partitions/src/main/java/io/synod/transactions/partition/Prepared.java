@@ -25,7 +25,10 @@ final class Prepared
     final List<Integer> participants = new ArrayList<>();
     /** The participants that have not voted yet. */
     final Set<Integer> awaited = new LinkedHashSet<>();
-    /** For the {@link CommitTrail}; not in snapshots. */
+    /**
+     * The position and revision at which the transaction was prepared. Only the {@link CommitTrail} uses them, and
+     * snapshots omit them.
+     */
     long preparedAt;
     long revisionBefore;
 

@@ -42,7 +42,7 @@ final class Siblings
         return numbers.computeIfAbsent(log, name -> Wire.partitionOf(prefix, name));
     }
 
-    /** The name of a high-numbered partition may exceed the limit for names. */
+    /** Whether a partition is another one, with a valid log name. A high number may make its name too long. */
     boolean canReach(final int partition)
     {
         return partition != self && nameOf(partition).length() <= NamedLogs.MAX_NAME_LENGTH;

@@ -24,7 +24,7 @@ import io.synod.transactions.protocol.Wire;
  */
 final class Splitter
 {
-    /** After this time, another split may replace one whose target does not respond. */
+    /** The time after which another split may replace one whose target does not respond. */
     private static final long OFFER_NS = 5_000_000_000L;
     private static final int CHUNK_LENGTH = 64 << 10;
     private static final int SWEPT_AT_ONCE = 8192;

@@ -41,7 +41,7 @@ public record KeyAdd(byte[] key, long delta)
         return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** The value must be {@linkplain #isNumber a number}. */
+    /** Returns the sum. The value must be {@linkplain #isNumber a number}. */
     public byte[] addTo(final byte[] value)
     {
         return valueOf(numberOf(value) + delta);

@@ -24,7 +24,10 @@ final class GrowingPublication implements AutoCloseable
     /** The terms shrink after they were not needed for this time. It is also the pause after a failure to resize. */
     static final long HOLD_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Tells the sender to use {@code next} as soon as {@code flow} has delivered all of {@code last}, if any. */
+    /**
+     * Instructs the sender to switch to {@code next} once {@code flow} has delivered everything in the previous
+     * publication, {@code last}. It switches at once if {@code last} is null.
+     */
     private record HandOver(RenewedPublication next, ExclusivePublication last, StreamFlow flow)
     {
     }
@@ -46,7 +49,10 @@ final class GrowingPublication implements AutoCloseable
     /** Written by the sender. */
     private volatile RenewedPublication inUse;
 
-    /** Begins to open the target. Longer terms take one of the permits, which limit the memory of all streams. */
+    /**
+     * Starts opening the target. Switching to longer terms needs one of the {@code permits}, which limit the total
+     * memory of all streams.
+     */
     GrowingPublication(
         final Function<StreamTarget, RenewedPublication> opener,
         final StreamTarget target,

@@ -19,7 +19,7 @@ final class SnappyInput extends InputStream
     private static final int LITERAL = 0;
     private static final int NEAR = 1;
     private static final int FAR = 2;
-    /** From this size on, a literal's tag gives the number of following bytes that hold its length. */
+    /** From this value on, a literal's tag gives the number of following bytes that contain its length. */
     private static final int LONG_LITERAL = 60;
 
     private final DataInputStream in;
