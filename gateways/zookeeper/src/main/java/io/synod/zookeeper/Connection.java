@@ -531,7 +531,7 @@ final class Connection implements ReadRequests.Reader
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed close needs no handling.
     void close()
     {
         isEnding = true;

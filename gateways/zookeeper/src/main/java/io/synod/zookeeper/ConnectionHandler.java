@@ -103,7 +103,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
 
     /** Closes only this connection, after a network error or a bug. The client reconnects. */
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed close needs no handling.
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
         // Netty wraps TLS errors in a DecoderException.

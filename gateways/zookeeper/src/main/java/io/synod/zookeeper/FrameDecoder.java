@@ -18,7 +18,7 @@ final class FrameDecoder extends ByteToMessageDecoder
     private boolean hasWord;
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail.
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed close needs no handling.
     protected void decode(final ChannelHandlerContext context, final ByteBuf in, final List<Object> out)
     {
         if (hasWord)
