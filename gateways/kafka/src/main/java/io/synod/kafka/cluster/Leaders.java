@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import io.synod.LogDescription;
 import io.synod.LogInfo;
@@ -20,6 +21,8 @@ public final class Leaders
 {
     /** In place of a broker's id while a log has no leader. */
     public static final int NONE = -1;
+
+    private static final long DESCRIBE_SECONDS = 10;
 
     private final SynodNode node;
     private final Brokers brokers;
@@ -55,7 +58,8 @@ public final class Leaders
     {
         final CompletableFuture<List<LogDescription>> described =
             logs.stream().allMatch(log -> localReplica(log).isPresent()) ?
-            CompletableFuture.completedFuture(List.of()) : node.logs().describeAll(prefix);
+            CompletableFuture.completedFuture(List.of()) : node.logs().describeAll(prefix)
+            .completeOnTimeout(List.of(), DESCRIBE_SECONDS, TimeUnit.SECONDS);
         return described.thenApply(descriptions ->
         {
             final Map<Integer, Integer> remote = new HashMap<>();

@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import org.agrona.CloseHelper;
@@ -36,6 +37,7 @@ final class BatchWriter
     static final long UNKNOWN_OFFSET = -1;
 
     private static final String NAME = "kafka";
+    private static final long OPEN_SECONDS = 30;
     /** Far below the log producer's own limit, so that it never rejects an append. */
     private static final int MAX_APPENDS_IN_FLIGHT = 64;
 
@@ -68,21 +70,23 @@ final class BatchWriter
     void open(final OrderedLog log, final Batch first, final Duration expiry, final BooleanSupplier isServedHere)
     {
         final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry);
-        final Future<?> unused = Futures.attempt(() -> first.isIdempotent() ?
+        final CompletableFuture<LogProducer> opening = Futures.attempt(() -> first.isIdempotent() ?
             log.openProducer(NAME + "/" + first.producerId(), options.withEpoch(first.epoch() + 1L)) :
-            log.openProducer(NAME, options)).whenComplete((opened, ex) ->
+            log.openProducer(NAME, options));
+        // The timeout withdraws the request, which would otherwise outlive this writer during an outage.
+        final Future<?> unused = opening.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).whenComplete((opened, ex) ->
+        {
+            if (ex != null)
             {
-                if (ex != null)
-                {
-                    end(KafkaErrors.reasonOf(ex) == Reason.PRODUCER_FENCED && first.isIdempotent() ?
-                        Errors.INVALID_PRODUCER_EPOCH.exception() : retriable(ex));
-                }
-                else if (!isServedHere.getAsBoolean() || !onOpen(opened))
-                {
-                    opened.close();
-                    end(Errors.NOT_LEADER_OR_FOLLOWER.exception());
-                }
-            });
+                end(KafkaErrors.reasonOf(ex) == Reason.PRODUCER_FENCED && first.isIdempotent() ?
+                    Errors.INVALID_PRODUCER_EPOCH.exception() : retriable(ex));
+            }
+            else if (!isServedHere.getAsBoolean() || !onOpen(opened))
+            {
+                opened.close();
+                end(Errors.NOT_LEADER_OR_FOLLOWER.exception());
+            }
+        });
     }
 
     private synchronized boolean onOpen(final LogProducer opened)
