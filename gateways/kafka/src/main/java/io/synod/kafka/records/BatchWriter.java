@@ -233,6 +233,11 @@ final class BatchWriter
         {
             return Errors.OUT_OF_ORDER_SEQUENCE_NUMBER.exception(KafkaErrors.messageOf(failure));
         }
+        if (reason == Reason.UNSUPPORTED)
+        {
+            // A member is not upgraded yet, or has not been heard from. Both pass, so producers must retry.
+            return Errors.NOT_ENOUGH_REPLICAS.exception(KafkaErrors.messageOf(failure));
+        }
         return reason == Reason.PRODUCER_FENCED || reason == Reason.PRODUCER_EXPIRED ?
             Errors.NOT_LEADER_OR_FOLLOWER.exception(KafkaErrors.messageOf(failure)) : failure;
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.testing.LocalCluster;
 
@@ -49,6 +52,15 @@ class BatchWriterTest
             assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, errorOf(open(log, false).write(PLAIN)));
             assertEquals(3, log.endSequence().get());
         }
+    }
+
+    @Test
+    void producersRetryUntilAllMembersAreUpgraded()
+    {
+        final OrderedLog mixed = (OrderedLog)Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[]{OrderedLog.class}, (proxy, method, arguments) ->
+            CompletableFuture.failedFuture(new SynodException(Reason.UNSUPPORTED, "a member runs 0.1.0")));
+        assertEquals(Errors.NOT_ENOUGH_REPLICAS, errorOf(open(mixed, true).write(PLAIN)));
     }
 
     @Test
