@@ -25,6 +25,7 @@ public final class Cluster
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final List<String> etcdAddresses = addresses();
     private final List<String> zooKeeperAddresses = addresses();
+    private final List<String> kafkaAddresses = addresses();
     private Installation installation;
     private int nextId;
 
@@ -99,6 +100,12 @@ public final class Cluster
     public List<String> zooKeeperAddresses()
     {
         return zooKeeperAddresses;
+    }
+
+    /** All addresses at which a Kafka gateway may listen. */
+    public List<String> kafkaAddresses()
+    {
+        return kafkaAddresses;
     }
 
     /** The version of the operator's commands and of new machines. */

@@ -14,7 +14,7 @@ import java.util.Set;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
-/** One machine: a member process with both gateways, its options file, its key file and its disk. */
+/** One machine: a member process with its gateways, its options file, its key file and its disk. */
 public final class Member
 {
     private static final long EXIT_SECONDS = 120;
@@ -102,7 +102,9 @@ public final class Member
         return Files.writeString(home.resolve("synod.properties"), OPTIONS + String.join("\n", "memberId=" + id,
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
             "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.etcdAddresses().get(slot),
-            "zookeeper.listen=" + cluster.zooKeeperAddresses().get(slot), String.join("\n", lines)) + "\n");
+            "zookeeper.listen=" + cluster.zooKeeperAddresses().get(slot),
+            installation.isRelease() ? "" : "kafka.listen=" + cluster.kafkaAddresses().get(slot),
+            String.join("\n", lines)) + "\n");
     }
 
     /** Runs {@code synod node}, and does not wait for it. */

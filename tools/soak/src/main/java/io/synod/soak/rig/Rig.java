@@ -128,6 +128,7 @@ public final class Rig
         final Map<String, Object> settings = Map.of("instance", name, "members", cluster.memberList(),
             "etcd", String.join(",", cluster.etcdAddresses()),
             "zookeeper", String.join(",", cluster.zooKeeperAddresses()),
+            "kafka", String.join(",", cluster.kafkaAddresses()),
             "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url(),
             "released", clientVersion.isRelease());
         final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
@@ -248,9 +249,10 @@ public final class Rig
         losses++;
     }
 
-    /** Permits, in the ledger, the losses of a successful restore. */
-    public void onRestored(final long backupNs, final long stoppedNs)
+    /** Permits, in the ledger, the losses of a successful restore. Call it before any member starts. */
+    public void onRestored(final long backupNs, final long stoppedNs) throws IOException, InterruptedException
     {
+        clients.must("restored");
         ledger.announceRestore(backupNs, stoppedNs);
         losses++;
     }

@@ -29,8 +29,8 @@ import io.synod.soak.ledger.Guarantee;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The client process. It takes the orders {@code create}, {@code start}, {@code audit} and {@code resume TASK} from
- * its standard input, answers each with {@link Event#DONE}, and exits when the input ends.
+ * The client process. It takes the orders {@code create}, {@code start}, {@code audit}, {@code restored} and
+ * {@code resume TASK} from its standard input, answers each with {@link Event#DONE}, and exits when the input ends.
  */
 public final class Application
 {
@@ -73,6 +73,7 @@ public final class Application
         {
             case "create" -> create();
             case "audit" -> audit();
+            case "restored" -> workloads.forEach(Workload::onRestored);
             case "resume" -> tasks.get(order[1]).resume();
             case "start" ->
             {
@@ -109,7 +110,7 @@ public final class Application
         }
     }
 
-    /** One of instance, members, etcd, zookeeper, postgres, mariadb and released. */
+    /** One of instance, members, etcd, zookeeper, kafka, postgres, mariadb and released. */
     static String setting(final String name)
     {
         return Objects.requireNonNull(System.getProperty("soak." + name), name);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import io.synod.topics.Producer;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicListener;
+import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -96,12 +98,18 @@ public final class Orders implements Workload
 
     static List<String> readAll(final SynodClient client, final String name) throws Exception
     {
+        return readAll(client, name, TopicRecord::value);
+    }
+
+    static List<String> readAll(
+        final SynodClient client, final String name, final Function<TopicRecord<String>, String> toId) throws Exception
+    {
         final Topic topic = open(client, name);
         final long[] ends = IntStream.range(0, topic.partitions())
             .mapToLong(partition -> MainLog.endOf(topic.partitionLog(partition))).toArray();
         final List<String> values = new ArrayList<>();
         try (TopicConsumer all =
-            topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> values.add(record.value())))
+            topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> values.add(toId.apply(record))))
         {
             Application.pollUntil(() -> ends.length == all.assignments().stream()
                 .filter(each -> each.partition() < ends.length && each.nextSequence() >= ends[each.partition()])

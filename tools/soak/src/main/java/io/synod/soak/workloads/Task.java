@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.RollbackException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.zookeeper.KeeperException;
 
 import io.synod.SynodException;
@@ -42,7 +44,8 @@ final class Task implements Runnable
     {
         return causesOf(thrown).anyMatch(cause -> cause instanceof TimeoutException || cause instanceof IOException ||
             cause instanceof KeeperException.ConnectionLossException || cause instanceof RollbackException ||
-            cause instanceof HeuristicMixedException) ||
+            cause instanceof HeuristicMixedException || cause instanceof RetriableException ||
+            cause instanceof AuthenticationException) ||
             SynodException.failureOf(thrown).map(failure -> failure.reason().isTransient()).orElse(false);
     }
 

@@ -14,7 +14,7 @@ public interface Workload
     {
         return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),
             new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes(), new Imports(),
-            new DeadLetters(), new Copies(), new Outbox());
+            new DeadLetters(), new Copies(), new Outbox(), new KafkaClicks());
     }
 
     /** The least rights that the manual says its clients need. */
@@ -37,6 +37,12 @@ public interface Workload
 
     /** Registers its consumers, and starts its tasks. */
     void start(Application application) throws Exception;
+
+    /** Does what the manual requires of its clients between a restore and the start of the members. */
+    default void onRestored()
+    {
+        // Native clients notice a restore by themselves.
+    }
 
     /**
      * Reads back everything that the workload has stored, with a new client. Returns the ids by stream, or by consumer

@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.workloads;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.WakeupException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+import io.synod.node.SynodClient;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.SaslLogin;
+
+/**
+ * An idempotent Kafka producer, and two Kafka consumers in a group. They start after the upgrade. As the manual says,
+ * they are replaced after a restore, and when their password has been retired.
+ */
+final class KafkaClicks implements Workload
+{
+    private static final String TOPIC = "clicks";
+    private static final String GROUP = "clicks-readers";
+    private static final int PARTITIONS = 2;
+    private static final Grant GRANT = new Grant("kafka", "--may append,read --logs " + TOPIC,
+        "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
+
+    private final Map<String, Receipt> receipts = new ConcurrentHashMap<>();
+    private final Set<KafkaConsumer<?, ?>> consumers = ConcurrentHashMap.newKeySet();
+    private volatile CompletableFuture<Void> producerEnd = new CompletableFuture<>();
+    private long sent;
+
+    /** An acknowledged record: its number in the order of sending, and the offset that the producer was told. */
+    private record Receipt(long number, long offset)
+    {
+    }
+
+    @Override
+    public List<Grant> grants()
+    {
+        return List.of(GRANT);
+    }
+
+    @Override
+    public List<String> creationCommands()
+    {
+        return List.of("topic create " + TOPIC + " --partitions " + PARTITIONS);
+    }
+
+    @Override
+    public void start(final Application application)
+    {
+        if (!Application.isReleased())
+        {
+            application.run(TOPIC, () -> produce(application));
+            application.consume(GROUP, TOPIC, this::consume);
+            application.run(GROUP + "-2", this::consume);
+        }
+    }
+
+    private static Map<String, Object> settings()
+    {
+        final SaslLogin login = SaslLogin.of(KeyFile.read(Path.of(GRANT.file())));
+        return Map.of("bootstrap.servers", Application.setting("kafka"), "security.protocol", "SASL_PLAINTEXT",
+            "sasl.mechanism", "SCRAM-SHA-256",
+            "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" +
+            login.user() + "\" password=\"" + login.password() + "\";",
+            "group.id", GROUP, "auto.offset.reset", "earliest", "session.timeout.ms", 15_000,
+            // Short pauses between retries would take a slow machine's CPU from the members.
+            "retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000);
+    }
+
+    /** It does not wait for acknowledgements, so several batches are in flight during a fault. */
+    private void produce(final Application application) throws Exception
+    {
+        final CompletableFuture<Void> end = new CompletableFuture<>();
+        producerEnd = end;
+        final var producer = new KafkaProducer<>(settings(), new StringSerializer(), new StringSerializer());
+        try
+        {
+            while (!end.isDone())
+            {
+                final String id = application.newId();
+                final long number = ++sent;
+                final int partition = (int)(number % PARTITIONS);
+                Event.SENT.report(TOPIC, id, TOPIC + "/" + partition);
+                final ProducerRecord<String, String> record = new ProducerRecord<>(TOPIC, partition, id, id);
+                final Future<?> unused = producer.send(record, (stored, failure) ->
+                {
+                    if (failure != null)
+                    {
+                        end.completeExceptionally(failure);
+                        return;
+                    }
+                    receipts.put(id, new Receipt(number, stored.offset()));
+                    Event.ACKNOWLEDGED.report(TOPIC, id);
+                });
+                Thread.sleep(700);
+            }
+            end.get();
+        }
+        finally
+        {
+            producer.close(Duration.ZERO);
+        }
+    }
+
+    private void consume()
+    {
+        final var consumer = new KafkaConsumer<>(settings(), new StringDeserializer(), new StringDeserializer());
+        consumers.add(consumer);
+        try
+        {
+            consumer.subscribe(List.of(TOPIC));
+            while (true)
+            {
+                consumer.poll(Duration.ofMinutes(1)).forEach(record -> Event.DELIVERED.report(GROUP, record.value()));
+            }
+        }
+        catch (final WakeupException ex)
+        {
+            // The task starts a new consumer.
+        }
+        finally
+        {
+            consumers.remove(consumer);
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    @Override
+    public void onRestored()
+    {
+        producerEnd.complete(null);
+        consumers.forEach(KafkaConsumer::wakeup);
+    }
+
+    @Override
+    public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
+    {
+        final long[] lastNumbers = new long[PARTITIONS];
+        return Application.isReleased() ? Map.of() : Map.of(TOPIC, Orders.readAll(auditor, TOPIC, record ->
+        {
+            final Receipt receipt = receipts.get(record.value());
+            if (receipt != null)
+            {
+                if (receipt.offset() != record.sequence() - 1 || receipt.number() < lastNumbers[record.partition()])
+                {
+                    Event.VIOLATION.report("a Kafka record is out of order, or not at its reported offset",
+                        record.value() + " has the sequence " + record.sequence() + " and " + receipt);
+                }
+                lastNumbers[record.partition()] = receipt.number();
+            }
+            return record.value();
+        }));
+    }
+}
