@@ -14,10 +14,11 @@ public final class Causes
     {
     }
 
-    /** Unwraps the {@link CompletionException} that a dependent stage gets. */
+    /** Unwraps the {@link CompletionException} that a dependent stage gets, and any that are nested in it. */
     public static Throwable unwrap(final Throwable thrown)
     {
-        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        final boolean isWrapper = thrown instanceof CompletionException;
+        return isWrapper && thrown.getCause() != null ? unwrap(thrown.getCause()) : thrown;
     }
 
     /** Unwraps any nesting of {@link CompletionException} and {@link ExecutionException}. */
