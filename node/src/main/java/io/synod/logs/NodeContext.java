@@ -4,8 +4,8 @@ package io.synod.logs;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import io.synod.hosting.DivergenceReports;
-import io.synod.hosting.HeapBudget;
+import io.synod.applier.DivergenceReports;
+import io.synod.applier.HeapBudget;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
 

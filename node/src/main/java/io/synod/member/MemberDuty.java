@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 
-import io.synod.hosting.ApplierMailbox;
+import io.synod.applier.ApplierMailbox;
 import io.synod.member.clients.Audit;
 import io.synod.member.config.LogLevel;
 import io.synod.member.config.MemberConfig;

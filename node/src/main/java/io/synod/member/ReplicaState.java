@@ -11,10 +11,10 @@ import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.applier.ApplierMailbox;
+import io.synod.applier.GuardedLimit;
+import io.synod.applier.MachineBridge;
 import io.synod.backup.RestoreMark;
-import io.synod.hosting.ApplierMailbox;
-import io.synod.hosting.GuardedLimit;
-import io.synod.hosting.MachineBridge;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;

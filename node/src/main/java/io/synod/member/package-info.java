@@ -10,7 +10,7 @@
  *          ---&gt; LocalSubscription, on an application's thread
  * </pre>
  *
- * May import: its subpackages, hosting, server, retention, machine, feed, handle, runtime, and the modules below this
+ * May import: its subpackages, applier, server, retention, machine, feed, handle, runtime, and the modules below this
  * one.
  */
 @Internal

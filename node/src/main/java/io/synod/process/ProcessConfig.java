@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 import org.agrona.concurrent.IdleStrategy;
 
-import io.synod.hosting.DivergenceReports;
+import io.synod.applier.DivergenceReports;
 import io.synod.member.config.MemberConfig;
 
 /**

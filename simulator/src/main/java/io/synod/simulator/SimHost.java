@@ -4,11 +4,11 @@ package io.synod.simulator;
 import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.applier.ApplierAgent;
+import io.synod.applier.ApplierMailbox;
+import io.synod.applier.MachineBridge;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
-import io.synod.hosting.ApplierAgent;
-import io.synod.hosting.ApplierMailbox;
-import io.synod.hosting.MachineBridge;
 import io.synod.machine.SkipList;
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;

@@ -21,6 +21,7 @@ import org.agrona.IoUtil;
 
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.applier.HeapBudget;
 import io.synod.backup.BackupInput;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
@@ -29,7 +30,6 @@ import io.synod.catalog.ImportSource;
 import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
 import io.synod.diagnosis.StatusFormat;
-import io.synod.hosting.HeapBudget;
 import io.synod.journal.DiskStorage;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;

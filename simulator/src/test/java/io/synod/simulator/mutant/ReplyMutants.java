@@ -8,7 +8,7 @@ final class ReplyMutants
 {
     private static final String APPLIER = "machine/Applier.java";
     private static final String KEPT = "machine/ReplyCache.java";
-    private static final String QUERIES = "hosting/PendingQueries.java";
+    private static final String QUERIES = "applier/PendingQueries.java";
 
     static final List<Mutant> ALL = List.of(
         Mutant.of("A leader that was deposed sends the answers that it held back", "answers", QUERIES,

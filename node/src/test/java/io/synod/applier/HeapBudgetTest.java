@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.hosting;
+package io.synod.applier;
 
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;

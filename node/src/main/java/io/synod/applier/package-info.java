@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Links a member's replica with its state machine: the work of their two threads, and the messages between them. This
- * package starts no threads. A member runs {@link io.synod.hosting.ApplierAgent} on one, and the simulator runs both
+ * package starts no threads. A member runs {@link io.synod.applier.ApplierAgent} on one, and the simulator runs both
  * sides on the same thread.
  *
  * <pre>
@@ -14,6 +14,6 @@
  * May import: server, feed, machine, retention, and the modules below this one.
  */
 @Internal
-package io.synod.hosting;
+package io.synod.applier;
 
 import io.synod.annotation.Internal;

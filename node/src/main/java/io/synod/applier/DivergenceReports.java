@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.hosting;
+package io.synod.applier;
 
 /** Creates the exception for members whose states differ. */
 @FunctionalInterface
