@@ -48,7 +48,7 @@ VARIABLES
   phase,           \* [Ballots -> "idle", "campaign", "lead", "ended"]
   owner,           \* [Ballots -> Members or NoOne]
   promises,        \* [Ballots -> promises on their way to the candidate]
-  firstUndecided, fence, leaderDecided,   \* [Ballots -> Nat]
+  firstUndecided, recoveryEnd, leaderDecided,   \* [Ballots -> Nat]
   proposed,        \* [Ballots -> values, the first one for firstUndecided]
   \* what was ever said
   accepted,        \* [Ballots -> [Members -> slots stored in the chain of the ballot]]
@@ -56,9 +56,9 @@ VARIABLES
   taken            \* [Slots -> every entry that anyone ever took to be decided]
 
 vars == <<promised, chain, staged, log, decided, hint, kept, phase, owner, promises,
-          firstUndecided, fence, leaderDecided, proposed, accepted, vouched, taken>>
+          firstUndecided, recoveryEnd, leaderDecided, proposed, accepted, vouched, taken>>
 memberVars == <<promised, chain, staged, log, decided, hint, kept>>
-leaderVars == <<phase, owner, promises, firstUndecided, fence, leaderDecided, proposed>>
+leaderVars == <<phase, owner, promises, firstUndecided, recoveryEnd, leaderDecided, proposed>>
 
 NoChain == [b |-> 0, from |-> 1, thru |-> 0]
 HasLed(b)  == phase[b] \in {"lead", "ended"} /\ firstUndecided[b] > 0
@@ -79,7 +79,7 @@ Init ==
   /\ owner    = [b \in Ballots |-> NoOne]
   /\ promises = [b \in Ballots |-> {}]
   /\ firstUndecided = [b \in Ballots |-> 0]
-  /\ fence    = [b \in Ballots |-> 0]
+  /\ recoveryEnd    = [b \in Ballots |-> 0]
   /\ leaderDecided = [b \in Ballots |-> 0]
   /\ proposed = [b \in Ballots |-> <<>>]
   /\ accepted = [b \in Ballots |-> [m \in Members |-> {}]]
@@ -120,7 +120,7 @@ Campaign(m, b) ==
   /\ owner' = [owner EXCEPT ![b] = m]
   /\ phase' = [WithoutRole(m) EXCEPT ![b] = "campaign"]
   /\ promises' = [Forgotten(m) EXCEPT ![b] = {Answer(m, decided[m] + 1)}]
-  /\ UNCHANGED <<chain, staged, log, decided, hint, kept, firstUndecided, fence, leaderDecided,
+  /\ UNCHANGED <<chain, staged, log, decided, hint, kept, firstUndecided, recoveryEnd, leaderDecided,
                  proposed, accepted, vouched, taken>>
 
 \* Asked again at the ballot it has promised, a member answers again, with what it
@@ -135,7 +135,7 @@ Promise(m, b) ==
                  ELSE [PromisesFor(m, b) EXCEPT ![b] =
                         {p \in @ : p.m # m} \cup {Answer(m, decided[owner[b]] + 1)}]
   /\ <<promised', promises'>> # <<promised, promises>>
-  /\ UNCHANGED <<chain, staged, log, decided, hint, kept, owner, firstUndecided, fence,
+  /\ UNCHANGED <<chain, staged, log, decided, hint, kept, owner, firstUndecided, recoveryEnd,
                  leaderDecided, proposed, accepted, vouched, taken>>
 
 \* The promise that says where the recovered slots end.
@@ -180,11 +180,11 @@ Lead(b) ==
            /\ On("TruncIgnored") \/ \A p \in Q : p.kept <= d + 1
            /\ ~On("NoVoid") /\ ~On("TruncIgnored") =>
                 Assert(\A s \in (d + 1)..fnc : holds(s) # {},
-                       <<"each slot up to the fence is reported by someone", b, Q>>)
+                       <<"each slot up to the recovery end is reported by someone", b, Q>>)
            /\ Mut = {} => Assert(source.thru >= d, <<"the source reaches decidedThrough", b, Q>>)
            /\ phase' = [phase EXCEPT ![b] = "lead"]
            /\ firstUndecided' = [firstUndecided EXCEPT ![b] = d + 1]
-           /\ fence' = [fence EXCEPT ![b] = fnc]
+           /\ recoveryEnd' = [recoveryEnd EXCEPT ![b] = fnc]
            /\ leaderDecided' = [leaderDecided EXCEPT ![b] = d]
            /\ proposed' = [proposed EXCEPT ![b] =
                             [i \in 1..(fnc - d) |->
@@ -205,9 +205,9 @@ Propose(b, c) ==
   /\ phase[b] = "lead"
   /\ Last(b) < MaxSlot
   /\ c \notin InChain(b) \/ c = NoOne
-  /\ "NoOpFirst" \in Opt => (c = NoOne <=> Last(b) = fence[b])
+  /\ "NoOpFirst" \in Opt => (c = NoOne <=> Last(b) = recoveryEnd[b])
   /\ proposed' = [proposed EXCEPT ![b] = Append(@, <<b, c>>)]
-  /\ UNCHANGED <<memberVars, phase, owner, promises, firstUndecided, fence, leaderDecided,
+  /\ UNCHANGED <<memberVars, phase, owner, promises, firstUndecided, recoveryEnd, leaderDecided,
                  accepted, vouched, taken>>
 
 \* Where a stream of b may have started: at firstUndecided, or anew behind what the
@@ -238,7 +238,7 @@ Accept(m, b, s, start) ==
       from  == IF falls THEN start
                ELSE IF next \/ gap THEN (IF same THEN ch.from ELSE st.from) ELSE start
       lo    == Max(from, firstUndecided[b])
-      whole == same \/ s >= fence[b]
+      whole == same \/ s >= recoveryEnd[b]
   IN
   /\ HasLed(b) /\ start \in StreamStarts(b)
   /\ s >= start /\ s <= Last(b) /\ s >= firstUndecided[b]
@@ -258,8 +258,8 @@ Accept(m, b, s, start) ==
              /\ log'    = IF same /\ ~reset
                           THEN [log EXCEPT ![m][s] = <<b, Value(b, s)>>]
                           ELSE Adopted(m, b, IF gap THEN s ELSE lo, s,
-                                 IF On("NoDrop") THEN MaxSlot ELSE IF reset THEN s ELSE fence[b])
-             /\ IF s >= fence[b]
+                                 IF On("NoDrop") THEN MaxSlot ELSE IF reset THEN s ELSE recoveryEnd[b])
+             /\ IF s >= recoveryEnd[b]
                 THEN /\ accepted' = [accepted EXCEPT ![b][m] = @ \cup (lo..s)]
                      /\ vouched'  = [vouched EXCEPT ![b][m] = Max(@, s)]
                 ELSE UNCHANGED <<accepted, vouched>>
@@ -269,7 +269,7 @@ Accept(m, b, s, start) ==
              /\ UNCHANGED <<staged, accepted, vouched>>
         ELSE /\ staged' = [staged EXCEPT ![m] = [b |-> b, from |-> from, thru |-> s]]
              /\ UNCHANGED <<chain, log, accepted, vouched>>
-  /\ UNCHANGED <<decided, hint, kept, owner, firstUndecided, fence, leaderDecided, proposed, taken>>
+  /\ UNCHANGED <<decided, hint, kept, owner, firstUndecided, recoveryEnd, leaderDecided, proposed, taken>>
 
 \* An acknowledgement is one watermark. Slots up to it that the member does not hold at
 \* b were decided before: its stream started behind them, or it had them filled.
@@ -285,7 +285,7 @@ Decide(b) ==
   /\ Cardinality(Counted(b, s)) >= Q2
   /\ leaderDecided' = [leaderDecided EXCEPT ![b] = s]
   /\ taken' = [taken EXCEPT ![s] = @ \cup {<<b, Value(b, s)>>}]
-  /\ UNCHANGED <<memberVars, phase, owner, promises, firstUndecided, fence, proposed, accepted, vouched>>
+  /\ UNCHANGED <<memberVars, phase, owner, promises, firstUndecided, recoveryEnd, proposed, accepted, vouched>>
 
 \* An accept or a heartbeat of the leader whose chain this is says how far it has decided.
 Learn(m) ==
@@ -328,7 +328,7 @@ Fill(m) ==
     /\ taken'   = [taken EXCEPT ![s] = @ \cup {e}]
     /\ phase'   = WithoutRole(m)
     /\ promises' = Forgotten(m)
-    /\ UNCHANGED <<staged, kept, owner, firstUndecided, fence, leaderDecided, proposed, accepted>>
+    /\ UNCHANGED <<staged, kept, owner, firstUndecided, recoveryEnd, leaderDecided, proposed, accepted>>
 
 ---------------------------------------------------------------------------
 (* Snapshots, truncation, crash *)
@@ -379,7 +379,7 @@ Crash(m) ==
        /\ decided' = [decided EXCEPT ![m] = d]
   /\ phase' = WithoutRole(m)
   /\ promises' = Forgotten(m)
-  /\ UNCHANGED <<promised, chain, staged, log, hint, kept, owner, firstUndecided, fence,
+  /\ UNCHANGED <<promised, chain, staged, log, hint, kept, owner, firstUndecided, recoveryEnd,
                  leaderDecided, proposed, accepted, vouched, taken>>
 
 Next ==

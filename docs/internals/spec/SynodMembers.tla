@@ -44,13 +44,13 @@ Meets(k) ==
 
 VARIABLES
   promised, chain, log, decided,                   \* what a member keeps, as in Synod.tla
-  phase, owner, promises, firstUndecided, fence,   \* what the owner of a ballot knows
+  phase, owner, promises, firstUndecided, recoveryEnd,   \* what the owner of a ballot knows
   leaderDecided, proposed,
   accepted,        \* [Ballots -> [Members -> slots stored in the chain of the ballot]]
   taken,           \* [Slots -> every value that anyone ever took to be decided]
   wiped            \* whether a directory was lost and its member went on: a mutation
 
-vars == <<promised, chain, log, decided, phase, owner, promises, firstUndecided, fence, leaderDecided,
+vars == <<promised, chain, log, decided, phase, owner, promises, firstUndecided, recoveryEnd, leaderDecided,
           proposed, accepted, taken, wiped>>
 
 NoChain == [b |-> 0, from |-> 1, thru |-> 0]
@@ -84,7 +84,7 @@ Init ==
   /\ owner    = [n \in Ballots |-> NoOne]
   /\ promises = [n \in Ballots |-> {}]
   /\ firstUndecided = [n \in Ballots |-> 0]
-  /\ fence    = [n \in Ballots |-> 0]
+  /\ recoveryEnd    = [n \in Ballots |-> 0]
   /\ leaderDecided = [n \in Ballots |-> 0]
   /\ proposed = [n \in Ballots |-> <<>>]
   /\ accepted = [n \in Ballots |-> [m \in Members |-> {}]]
@@ -110,20 +110,20 @@ Campaign(m, n) ==
   /\ owner' = [owner EXCEPT ![n] = m]
   /\ phase' = [WithoutRole(m) EXCEPT ![n] = "campaign"]
   /\ promises' = [Forgotten(m) EXCEPT ![n] = {Answer(m, decided[m] + 1)}]
-  /\ UNCHANGED <<chain, log, decided, firstUndecided, fence, leaderDecided, proposed, accepted, taken, wiped>>
+  /\ UNCHANGED <<chain, log, decided, firstUndecided, recoveryEnd, leaderDecided, proposed, accepted, taken, wiped>>
 
 Promise(m, n) ==
   /\ phase[n] = "campaign" /\ owner[n] # m /\ n > promised[m]
   /\ promised' = [promised EXCEPT ![m] = n]
   /\ promises' = [Forgotten(m) EXCEPT ![n] = @ \cup {Answer(m, decided[owner[n]] + 1)}]
   /\ phase' = WithoutRole(m)
-  /\ UNCHANGED <<chain, log, decided, owner, firstUndecided, fence, leaderDecided, proposed, accepted,
+  /\ UNCHANGED <<chain, log, decided, owner, firstUndecided, recoveryEnd, leaderDecided, proposed, accepted,
                  taken, wiped>>
 
 Source(Q) == CHOOSE p \in Q : \A q \in Q : q.b < p.b \/ (q.b = p.b /\ q.thru <= p.thru)
 Best(Q, s) == (CHOOSE p \in Q : \A q \in Q : q.log[s][1] <= p.log[s][1]).log[s]
 
-\* What a campaign finds up to its fence. If others follow a membership there, that is decided: the candidate
+\* What a campaign finds up to its recovery end. If others follow a membership there, that is decided: the candidate
 \* takes it and all before it, ends, and campaigns among the new members [FoundIsDecided]. Else it leads.
 Recover(n) ==
   /\ phase[n] = "campaign" /\ promised[owner[n]] = n
@@ -139,7 +139,7 @@ Recover(n) ==
            /\ IF found = {} \/ On("FoundIsLed")
               THEN /\ phase' = [phase EXCEPT ![n] = "lead"]
                    /\ firstUndecided' = [firstUndecided EXCEPT ![n] = from]
-                   /\ fence' = [fence EXCEPT ![n] = top]
+                   /\ recoveryEnd' = [recoveryEnd EXCEPT ![n] = top]
                    /\ leaderDecided' = [leaderDecided EXCEPT ![n] = decided[m]]
                    /\ proposed' = [proposed EXCEPT ![n] = [i \in 1..(top + 1 - from) |-> Best(Q, from + i - 1)[2]]]
                    /\ UNCHANGED <<chain, log, decided, taken>>
@@ -149,7 +149,7 @@ Recover(n) ==
                    /\ decided' = [decided EXCEPT ![m] = until]
                    /\ chain' = [chain EXCEPT ![m].from = Max(@, until + 1), ![m].thru = Max(@, until)]
                    /\ taken' = [s \in Slots |-> IF s \in from..until THEN taken[s] \cup {Best(Q, s)[2]} ELSE taken[s]]
-                   /\ UNCHANGED <<firstUndecided, fence, leaderDecided, proposed>>
+                   /\ UNCHANGED <<firstUndecided, recoveryEnd, leaderDecided, proposed>>
   /\ UNCHANGED <<promised, owner, accepted, wiped>>
 
 ---------------------------------------------------------------------------
@@ -166,14 +166,14 @@ Propose(n, x) ==
   /\ x \in Names =>
        LET k == InChain(n, Last(n)) IN x = k + 1 /\ owner[n] \in Voters(x) /\ (On("Apart") \/ Meets(k))
   /\ proposed' = [proposed EXCEPT ![n] = Append(@, <<n, x>>)]
-  /\ UNCHANGED <<promised, chain, log, decided, phase, owner, promises, firstUndecided, fence, leaderDecided,
+  /\ UNCHANGED <<promised, chain, log, decided, phase, owner, promises, firstUndecided, recoveryEnd, leaderDecided,
                  accepted, taken, wiped>>
 
 \* A stream of n begins at some decidedThrough + 1 of its leader, with all recovered slots, and goes on slot by slot.
 Accept(m, n, from) ==
   LET isNext == chain[m].b = n /\ chain[m].thru < Last(n)
       first  == IF isNext THEN chain[m].thru + 1 ELSE from
-      last   == IF isNext THEN first ELSE Max(from, fence[n])
+      last   == IF isNext THEN first ELSE Max(from, recoveryEnd[n])
   IN
   /\ HasLed(n) /\ n >= promised[m] /\ last <= Last(n)
   /\ chain[m].b < n \/ (isNext /\ from = leaderDecided[n] + 1)
@@ -185,14 +185,14 @@ Accept(m, n, from) ==
   /\ accepted' = [accepted EXCEPT ![n][m] = @ \cup (first..last)]
   /\ phase' = IF n > promised[m] THEN WithoutRole(m) ELSE phase
   /\ promises' = IF n > promised[m] THEN Forgotten(m) ELSE promises
-  /\ UNCHANGED <<decided, owner, firstUndecided, fence, leaderDecided, proposed, taken, wiped>>
+  /\ UNCHANGED <<decided, owner, firstUndecided, recoveryEnd, leaderDecided, proposed, taken, wiped>>
 
 Decide(n) ==
   LET s == leaderDecided[n] + 1 IN
   /\ phase[n] = "lead" /\ s <= Last(n) /\ ChosenAt(n, s)
   /\ leaderDecided' = [leaderDecided EXCEPT ![n] = s]
   /\ taken' = [taken EXCEPT ![s] = @ \cup {Value(n, s)}]
-  /\ UNCHANGED <<promised, chain, log, decided, phase, owner, promises, firstUndecided, fence, proposed,
+  /\ UNCHANGED <<promised, chain, log, decided, phase, owner, promises, firstUndecided, recoveryEnd, proposed,
                  accepted, wiped>>
 
 \* From the leader of its chain.
@@ -201,7 +201,7 @@ Learn(m) ==
   /\ chain[m].b > 0 /\ s >= chain[m].from /\ s <= Min(leaderDecided[chain[m].b], chain[m].thru)
   /\ decided' = [decided EXCEPT ![m] = s]
   /\ taken' = [taken EXCEPT ![s] = @ \cup {log[m][s][2]}]
-  /\ UNCHANGED <<promised, chain, log, phase, owner, promises, firstUndecided, fence, leaderDecided, proposed,
+  /\ UNCHANGED <<promised, chain, log, phase, owner, promises, firstUndecided, recoveryEnd, leaderDecided, proposed,
                  accepted, wiped>>
 
 \* From another member: a hole, a learner, or one that was admitted.
@@ -215,7 +215,7 @@ Fill(m, o) ==
   /\ phase' = IF log[o][s][1] > promised[m] THEN WithoutRole(m) ELSE phase
   /\ promises' = IF log[o][s][1] > promised[m] THEN Forgotten(m) ELSE promises
   /\ taken' = [taken EXCEPT ![s] = @ \cup {log[o][s][2]}]
-  /\ UNCHANGED <<owner, firstUndecided, fence, leaderDecided, proposed, accepted, wiped>>
+  /\ UNCHANGED <<owner, firstUndecided, recoveryEnd, leaderDecided, proposed, accepted, wiped>>
 
 \* A mutation: the directory is lost, and the member goes on under its old name.
 Wipe(m) ==
@@ -225,7 +225,7 @@ Wipe(m) ==
   /\ chain' = [chain EXCEPT ![m] = NoChain]
   /\ log' = [log EXCEPT ![m] = [s \in Slots |-> NoE]]
   /\ decided' = [decided EXCEPT ![m] = 0]
-  /\ UNCHANGED <<phase, owner, promises, firstUndecided, fence, leaderDecided, proposed, accepted, taken>>
+  /\ UNCHANGED <<phase, owner, promises, firstUndecided, recoveryEnd, leaderDecided, proposed, accepted, taken>>
 
 Next ==
   \/ \E m \in Members, n \in Ballots : Campaign(m, n) \/ Promise(m, n)

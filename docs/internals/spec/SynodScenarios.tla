@@ -46,7 +46,7 @@ Script ==
     [] Scenario = "LiteralDecided" -> Stale \o Win("b", "a", 4)
     [] Scenario = "HoleByPresence" -> Stale \o <<K("a")>>
     [] Scenario = "ResetOnRestart" -> TwoOn("a", "b") \o <<A("b", 1, 1, 1)>> \o Win("c", "b", 2)
-    \* a has slot 1 of ballot 2 filled, then joins ballot 2 at slot 2: slot 1 lies above the fence.
+    \* a has slot 1 of ballot 2 filled, then joins ballot 2 at slot 2: slot 1 lies above the recovery end.
     [] Scenario = "DropAll" ->
          Win("b", "c", 2) \o <<E(2, "y"), A("b", 2, 1, 1), A("c", 2, 1, 1), D(2), F("a"),
                                E(2, "x"), A("a", 2, 2, 2)>>

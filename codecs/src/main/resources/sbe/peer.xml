@@ -133,7 +133,7 @@
     <sbe:message name="Accept" id="3" description="Phase 2a: an entry for a slot">
         <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
         <field name="chainFrom" id="2" type="Slot" description="First slot of the stream to this receiver"/>
-        <field name="fence" id="3" type="Slot" description="Last recovered slot of the ballot; none without one"/>
+        <field name="recoveryEnd" id="3" type="Slot" description="Last recovered slot of the ballot; none without one"/>
         <field name="decidedThrough" id="4" type="Slot" description="The leader's; inclusive"/>
         <field name="entry" id="5" type="entryHeader" description="Proposed at the ballot above"/>
         <data name="body" id="6" type="body" description="The entry's bytes"/>
@@ -142,7 +142,7 @@
     <sbe:message name="ReAccept" id="4" description="Phase 2a for a receiver that holds the value already: no body">
         <field name="ballot" id="1" type="Ballot" description="The leader's: its member is the sender"/>
         <field name="chainFrom" id="2" type="Slot" description="First slot of the stream to this receiver"/>
-        <field name="fence" id="3" type="Slot" description="Last recovered slot of the ballot; none without one"/>
+        <field name="recoveryEnd" id="3" type="Slot" description="Last recovered slot of the ballot; none without one"/>
         <field name="decidedThrough" id="4" type="Slot" description="The leader's; inclusive"/>
         <field name="slot" id="5" type="Slot" description="Of the value"/>
         <field name="originBallot" id="6" type="Ballot" description="Whose leader made the value"/>

@@ -33,7 +33,7 @@ final class CountingInbox implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
@@ -45,7 +45,7 @@ final class CountingInbox implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {

@@ -18,8 +18,8 @@ import io.synod.role.Acceptor;
  * <b>Why restored members never decide another value in an old slot.</b> Every record marks its slot as decided, so all
  * members begin with {@code decidedThrough = acceptedThrough = N}, the backup's last slot. No member has a chain:
  * {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So the first candidate has nothing to recover,
- * its fence is {@code N}, and it proposes from {@code N + 1} on. {@code promisedBallot} is the greatest ballot in the
- * entries. Candidates choose a higher one, so each new entry has a higher ballot than all old ones, as every log
+ * its recovery end is {@code N}, and it proposes from {@code N + 1} on. {@code promisedBallot} is the greatest ballot
+ * in the entries. Candidates choose a higher one, so each new entry has a higher ballot than all old ones, as every log
  * requires. What the old cluster promised or accepted after the backup is irrelevant: each directory gets a new
  * incarnation, so the old members are not part of the new cluster.
  * <p>

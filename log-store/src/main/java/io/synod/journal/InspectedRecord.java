@@ -64,9 +64,9 @@ public final class InspectedRecord
         return RecordDescriptor.chainFrom(segment.buffer, offset());
     }
 
-    public long fence()
+    public long recoveryEnd()
     {
-        return RecordDescriptor.fence(segment.buffer, offset());
+        return RecordDescriptor.recoveryEnd(segment.buffer, offset());
     }
 
     /** The position of the record that contains the body, which is an earlier record for a re-accept. */

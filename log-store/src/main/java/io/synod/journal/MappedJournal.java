@@ -135,7 +135,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     @Override
-    public long closeBody(final long chainFrom, final long fence, final Entry entry)
+    public long closeBody(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         markKind(entry);
         Verify.that(draft.isOpenFor(entry.length()), "an open body is closed");
@@ -143,20 +143,20 @@ public final class MappedJournal extends IndexedRecords implements Journal
         entry.checksum(entryChecksum.compute(entry));
         final Segment segment = tail.segment();
         final int offset = segment.offset(tail.position()) + RecordDescriptor.HEADER_LENGTH;
-        final long end = commitEntry(RecordDescriptor.ACCEPT, chainFrom, fence, entry);
+        final long end = commitEntry(RecordDescriptor.ACCEPT, chainFrom, recoveryEnd, entry);
         entry.body(segment.buffer, offset, entry.length());
         batchLength = Math.max(MIN_BATCH_LENGTH, Math.max(batchLength / 2, BATCH_GROWTH * entry.length()));
         return end;
     }
 
     @Override
-    public long appendAccept(final long chainFrom, final long fence, final Entry entry)
+    public long appendAccept(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        return append(RecordDescriptor.ACCEPT, chainFrom, fence, entry);
+        return append(RecordDescriptor.ACCEPT, chainFrom, recoveryEnd, entry);
     }
 
     @Override
-    public long appendReAccept(final long ballot, final long chainFrom, final long fence, final long slot)
+    public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
         draft.abandon();
         if (!tail.makeRoomForEntry(RecordDescriptor.HEADER_LENGTH))
@@ -167,7 +167,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         Verify.that(fill(slot, held, scratch), "a value that is accepted again is held", slot, ballot);
         final Segment segment = segments.at(held);
         encoder.entry(scratch.ballot(ballot))
-            .chain(chainFrom, fence)
+            .chain(chainFrom, recoveryEnd)
             .body(RecordDescriptor.bodyPosition(segment.buffer, segment.offset(held)));
         return commit(RecordDescriptor.RE_ACCEPT, RecordDescriptor.HEADER_LENGTH);
     }
@@ -230,7 +230,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /** Appends a record with the body of an entry. */
-    private long append(final byte kind, final long chainFrom, final long fence, final Entry entry)
+    private long append(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         markKind(entry);
         draft.abandon();
@@ -241,7 +241,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         }
         final int offset = draft.open(entry.length());
         draft.buffer.putBytes(offset, entry.buffer(), entry.offset(), entry.length());
-        return commitEntry(kind, chainFrom, fence, entry);
+        return commitEntry(kind, chainFrom, recoveryEnd, entry);
     }
 
     private void markKind(final Entry entry)
@@ -273,9 +273,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return tail.makeRoomForMark(RecordDescriptor.HEADER_LENGTH);
     }
 
-    private long commitEntry(final byte kind, final long chainFrom, final long fence, final Entry entry)
+    private long commitEntry(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        encoder.entry(entry).chain(chainFrom, fence).body(tail.position());
+        encoder.entry(entry).chain(chainFrom, recoveryEnd).body(tail.position());
         return commit(kind, RecordDescriptor.HEADER_LENGTH + entry.length());
     }
 

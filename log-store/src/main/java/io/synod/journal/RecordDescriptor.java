@@ -16,7 +16,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *    +-------+-------+---------------+---+---+-------+-------+---------------+
  *  0 | length| life  | position      |knd|ek | zero  | group | ballot        |
  *    +-------+-------+---------------+---+---+-------+-------+---------------+
- * 32 | slot          | chainFrom     | fence         | originBallot          |
+ * 32 | slot          | chainFrom     | recoveryEnd   | originBallot          |
  *    +---------------+---------------+---------------+-----------------------+
  * 64 | firstSequence | timeNs        | bodyPosition  | durablePosition       |
  *    +-------+-------+-------+-------+---------------+-----------------------+
@@ -55,8 +55,8 @@ public final class RecordDescriptor
     /**
      * The member holds the decided entries of all slots up to this one. If {@code chainFrom} is not 0, the record also
      * carries the acceptor's state, so that the journal can start here. In that case {@code ballot} is the highest
-     * promise; {@code originBallot}, {@code chainFrom} and {@code fence} are the chain's ballot, first slot and last
-     * slot; {@code firstSequence} is the journal's last slot; and {@code timeNs} is replicated time.
+     * promise; {@code originBallot}, {@code chainFrom} and {@code recoveryEnd} are the chain's ballot, first slot and
+     * last slot; {@code firstSequence} is the journal's last slot; and {@code timeNs} is replicated time.
      */
     public static final byte DECIDED_MARK = 5;
 
@@ -81,7 +81,7 @@ public final class RecordDescriptor
     static final int BALLOT_OFFSET = 24;
     static final int SLOT_OFFSET = 32;
     static final int CHAIN_FROM_OFFSET = 40;
-    static final int FENCE_OFFSET = 48;
+    static final int RECOVERY_END_OFFSET = 48;
     static final int ORIGIN_BALLOT_OFFSET = 56;
     static final int FIRST_SEQUENCE_OFFSET = 64;
     static final int TIME_OFFSET = 72;
@@ -152,9 +152,9 @@ public final class RecordDescriptor
         return buffer.getLong(offset + CHAIN_FROM_OFFSET, LITTLE_ENDIAN);
     }
 
-    public static long fence(final DirectBuffer buffer, final int offset)
+    public static long recoveryEnd(final DirectBuffer buffer, final int offset)
     {
-        return buffer.getLong(offset + FENCE_OFFSET, LITTLE_ENDIAN);
+        return buffer.getLong(offset + RECOVERY_END_OFFSET, LITTLE_ENDIAN);
     }
 
     public static long originBallot(final DirectBuffer buffer, final int offset)

@@ -60,10 +60,10 @@ final class RecordEncoder
         return this;
     }
 
-    RecordEncoder chain(final long chainFrom, final long fence)
+    RecordEncoder chain(final long chainFrom, final long recoveryEnd)
     {
         header.putLong(RecordDescriptor.CHAIN_FROM_OFFSET, chainFrom, LITTLE_ENDIAN);
-        header.putLong(RecordDescriptor.FENCE_OFFSET, fence, LITTLE_ENDIAN);
+        header.putLong(RecordDescriptor.RECOVERY_END_OFFSET, recoveryEnd, LITTLE_ENDIAN);
         return this;
     }
 

@@ -218,7 +218,7 @@ final class Recovery
     /** Moves back to a position, and returns true, if another process has appended a record there meanwhile. */
     private boolean returnIfAppended(final long position)
     {
-        // A later record is visible, so after this fence all records before it are visible too.
+        // A later record is visible, so after this barrier all records before it are visible too.
         VarHandle.acquireFence();
         return scanner.returnTo(position);
     }

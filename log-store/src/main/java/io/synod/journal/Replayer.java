@@ -110,7 +110,7 @@ final class Replayer
                 RecordDescriptor.ballot(buffer, offset),
                 RecordDescriptor.originBallot(buffer, offset),
                 RecordDescriptor.chainFrom(buffer, offset),
-                RecordDescriptor.fence(buffer, offset))
+                RecordDescriptor.recoveryEnd(buffer, offset))
             .decided(RecordDescriptor.slot(buffer, offset), RecordDescriptor.timeNs(buffer, offset));
     }
 
@@ -122,7 +122,7 @@ final class Replayer
                 RecordDescriptor.ballot(buffer, offset),
                 RecordDescriptor.slot(buffer, offset),
                 RecordDescriptor.chainFrom(buffer, offset),
-                RecordDescriptor.fence(buffer, offset));
+                RecordDescriptor.recoveryEnd(buffer, offset));
 
             case RecordDescriptor.DECIDED_ENTRY -> handler.onDecidedEntryRecord(
                 RecordDescriptor.ballot(buffer, offset), RecordDescriptor.slot(buffer, offset));

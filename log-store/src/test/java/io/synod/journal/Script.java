@@ -129,7 +129,7 @@ final class Script
         journal.replay(new RecordHandler()
         {
             @Override
-            public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long fence)
+            public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long recoveryEnd)
             {
                 found.add("accept " + read(slot));
             }

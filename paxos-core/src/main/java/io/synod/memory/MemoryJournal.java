@@ -95,25 +95,25 @@ public final class MemoryJournal implements Journal
     }
 
     @Override
-    public long closeBody(final long chainFrom, final long fence, final Entry entry)
+    public long closeBody(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         entry.body(open, 0, entry.length());
         entry.checksum(checksum.compute(entry));
         return add(
-            MemoryRecord.ofEntry(MemoryRecord.Type.ACCEPT, entry, chainFrom, fence, tailPosition()));
+            MemoryRecord.ofEntry(MemoryRecord.Type.ACCEPT, entry, chainFrom, recoveryEnd, tailPosition()));
     }
 
     @Override
-    public long appendAccept(final long chainFrom, final long fence, final Entry entry)
+    public long appendAccept(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         return isFull(entry.length()) ? FULL : add(
-            MemoryRecord.ofEntry(MemoryRecord.Type.ACCEPT, entry, chainFrom, fence, tailPosition()));
+            MemoryRecord.ofEntry(MemoryRecord.Type.ACCEPT, entry, chainFrom, recoveryEnd, tailPosition()));
     }
 
     @Override
-    public long appendReAccept(final long ballot, final long chainFrom, final long fence, final long slot)
+    public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
-        return isFull(0) ? FULL : add(at(slot).reAccepted(ballot, chainFrom, fence, tailPosition()));
+        return isFull(0) ? FULL : add(at(slot).reAccepted(ballot, chainFrom, recoveryEnd, tailPosition()));
     }
 
     @Override
@@ -278,7 +278,7 @@ public final class MemoryJournal implements Journal
             switch (record.type())
             {
                 case ACCEPT, RE_ACCEPT ->
-                    handler.onAcceptRecord(record.ballot(), record.slot(), record.chainFrom(), record.fence());
+                    handler.onAcceptRecord(record.ballot(), record.slot(), record.chainFrom(), record.recoveryEnd());
                 case DECIDED_ENTRY -> handler.onDecidedEntryRecord(record.ballot(), record.slot());
                 case PROMISE -> handler.onPromiseRecord(record.ballot());
                 case DECIDED_MARK, STATE -> handler.onDecidedMarkRecord(record.slot());

@@ -12,14 +12,14 @@ import io.synod.protocol.Entry;
  *
  * @param slot      the entry's slot, or for a decided mark, the last decided slot.
  * @param chainFrom the first slot of the stream.
- * @param fence     the last recovered slot.
+ * @param recoveryEnd     the last recovered slot.
  */
 public record MemoryRecord(
     Type type,
     long ballot,
     long slot,
     long chainFrom,
-    long fence,
+    long recoveryEnd,
     long originBallot,
     byte kind,
     int epoch,
@@ -46,12 +46,13 @@ public record MemoryRecord(
     }
 
     static MemoryRecord ofEntry(
-        final Type type, final Entry entry, final long chainFrom, final long fence, final long startPosition)
+        final Type type, final Entry entry, final long chainFrom, final long recoveryEnd, final long startPosition)
     {
         final byte[] bytes = new byte[entry.length()];
         entry.buffer().getBytes(entry.offset(), bytes);
         return new MemoryRecord(
-            type, entry.ballot(), entry.slot(), chainFrom, fence, entry.originBallot(), entry.kind(), entry.epoch(),
+            type, entry.ballot(), entry.slot(), chainFrom, recoveryEnd, entry.originBallot(), entry.kind(),
+            entry.epoch(),
             entry.firstSequence(), entry.commandCount(), entry.timeNs(), entry.checksum(), new UnsafeBuffer(bytes),
             startPosition + HEADER_LENGTH + bytes.length);
     }
@@ -72,10 +73,10 @@ public record MemoryRecord(
     }
 
     MemoryRecord reAccepted(
-        final long newBallot, final long newChainFrom, final long newFence, final long startPosition)
+        final long newBallot, final long newChainFrom, final long newRecoveryEnd, final long startPosition)
     {
         return new MemoryRecord(
-            Type.RE_ACCEPT, newBallot, slot, newChainFrom, newFence, originBallot, kind, epoch,
+            Type.RE_ACCEPT, newBallot, slot, newChainFrom, newRecoveryEnd, originBallot, kind, epoch,
             firstSequence, commandCount, timeNs, checksum, body, startPosition + HEADER_LENGTH);
     }
 

@@ -146,11 +146,11 @@ final class MessageRing
             final int to,
             final long ballot,
             final long chainFrom,
-            final long fence,
+            final long recoveryEnd,
             final long decidedThrough,
             final Entry entry)
         {
-            return postEntry(Type.ACCEPT, to, ballot, chainFrom, fence, decidedThrough, entry, entry.length());
+            return postEntry(Type.ACCEPT, to, ballot, chainFrom, recoveryEnd, decidedThrough, entry, entry.length());
         }
 
         @Override
@@ -158,11 +158,11 @@ final class MessageRing
             final int to,
             final long ballot,
             final long chainFrom,
-            final long fence,
+            final long recoveryEnd,
             final long decidedThrough,
             final Entry entry)
         {
-            return postEntry(Type.RE_ACCEPT, to, ballot, chainFrom, fence, decidedThrough, entry, 0);
+            return postEntry(Type.RE_ACCEPT, to, ballot, chainFrom, recoveryEnd, decidedThrough, entry, 0);
         }
 
         @Override

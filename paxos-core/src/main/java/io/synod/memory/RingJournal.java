@@ -86,7 +86,7 @@ public final class RingJournal implements Journal
     }
 
     @Override
-    public long closeBody(final long chainFrom, final long fence, final Entry entry)
+    public long closeBody(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         entry.body(bodies, (int)(nextBody & bodyCapacity - 1), entry.length());
         entry.checksum(checksum.compute(entry));
@@ -94,13 +94,13 @@ public final class RingJournal implements Journal
     }
 
     @Override
-    public long appendAccept(final long chainFrom, final long fence, final Entry entry)
+    public long appendAccept(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         return copy(entry);
     }
 
     @Override
-    public long appendReAccept(final long ballot, final long chainFrom, final long fence, final long slot)
+    public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
         final int from = indexOf(placed, slot);
         lastRecord++;

@@ -16,9 +16,9 @@ public interface Inbox
 
     void onPromise(int from, long ballot, PromisePart part);
 
-    void onAccept(int from, long ballot, long chainFrom, long fence, long decidedThrough, Entry entry);
+    void onAccept(int from, long ballot, long chainFrom, long recoveryEnd, long decidedThrough, Entry entry);
 
-    void onReAccept(int from, long ballot, long chainFrom, long fence, long decidedThrough, Entry entry);
+    void onReAccept(int from, long ballot, long chainFrom, long recoveryEnd, long decidedThrough, Entry entry);
 
     void onAccepted(int from, long ballot, long acceptedThrough);
 

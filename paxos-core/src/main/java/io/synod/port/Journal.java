@@ -55,18 +55,18 @@ public interface Journal extends JournalRecords
      * Appends the entry whose body was written in place, like {@link #appendAccept}. The entry's length is the number
      * of bytes written. This method computes and sets the checksum; all other fields must be set already.
      */
-    long closeBody(long chainFrom, long fence, Entry entry);
+    long closeBody(long chainFrom, long recoveryEnd, Entry entry);
 
     /**
      * Appends an accepted entry with its body. {@code chainFrom} is the first slot of the leader's stream to this
-     * member, and {@code fence} is the last slot that the leader recovered.
+     * member, and {@code recoveryEnd} is the last slot that the leader recovered.
      */
-    long appendAccept(long chainFrom, long fence, Entry entry);
+    long appendAccept(long chainFrom, long recoveryEnd, Entry entry);
 
     /**
      * Like {@link #appendAccept}, but without the body: records that a slot's value was accepted at a higher ballot.
      */
-    long appendReAccept(long ballot, long chainFrom, long fence, long slot);
+    long appendReAccept(long ballot, long chainFrom, long recoveryEnd, long slot);
 
     /** Appends an entry that a peer knows to be decided, with the ballot at which the peer had accepted it. */
     long appendDecidedEntry(Entry entry);

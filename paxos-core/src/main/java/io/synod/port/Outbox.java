@@ -22,16 +22,16 @@ public interface Outbox
     boolean sendPromise(int to, long ballot, PromisePart part);
 
     /**
-     * Phase 2a: an entry for a slot. {@code chainFrom} is the first slot of the stream to this peer, and {@code fence}
-     * is the last slot that this ballot recovered.
+     * Phase 2a: an entry for a slot. {@code chainFrom} is the first slot of the stream to this peer, and {@code
+     * recoveryEnd} is the last slot that this ballot recovered.
      */
-    boolean sendAccept(int to, long ballot, long chainFrom, long fence, long decidedThrough, Entry entry);
+    boolean sendAccept(int to, long ballot, long chainFrom, long recoveryEnd, long decidedThrough, Entry entry);
 
     /**
      * Like {@link #sendAccept}, for a recovered slot whose value the peer already has. Only the entry's slot, origin
      * and checksum are sent.
      */
-    boolean sendReAccept(int to, long ballot, long chainFrom, long fence, long decidedThrough, Entry entry);
+    boolean sendReAccept(int to, long ballot, long chainFrom, long recoveryEnd, long decidedThrough, Entry entry);
 
     /** Phase 2b: the chain of a ballot is accepted and durable up to a slot. */
     boolean sendAccepted(int to, long ballot, long acceptedThrough);

@@ -6,9 +6,9 @@ public interface RecordHandler
 {
     /**
      * An accept or re-accept. {@code chainFrom} is the first slot of the leader's stream to this member, and
-     * {@code fence} is the last slot that the ballot recovered.
+     * {@code recoveryEnd} is the last slot that the ballot recovered.
      */
-    void onAcceptRecord(long ballot, long slot, long chainFrom, long fence);
+    void onAcceptRecord(long ballot, long slot, long chainFrom, long recoveryEnd);
 
     /** An entry that a peer knew to be decided, with the ballot at which that peer had accepted it. */
     void onDecidedEntryRecord(long ballot, long slot);

@@ -77,7 +77,7 @@ final class Candidate extends ReplicaPart
 
     boolean hasWon()
     {
-        return campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() > campaign.fence();
+        return campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() > campaign.recoveryEnd();
     }
 
     boolean hasFailed()
@@ -112,7 +112,7 @@ final class Candidate extends ReplicaPart
     void onFill(final int from, final Entry entry)
     {
         final boolean isRecovering = campaign.stage() == Campaign.Stage.RECOVERING &&
-            campaign.nextSlot() <= campaign.fence();
+            campaign.nextSlot() <= campaign.recoveryEnd();
         if (!isRecovering || entry.slot() != campaign.nextSlot())
         {
             if (isRecovering && fetchTimer.onOther(from, entry.slot() - campaign.nextSlot(), step.nowNs()) &&
@@ -140,7 +140,7 @@ final class Candidate extends ReplicaPart
         }
         final boolean isStored = campaign.isNextCertain() ?
             log.storeDecided(entry.ballot(campaign.nextBallot())) :
-            log.accept(campaign.fromSlot(), campaign.fence(), entry.ballot(campaign.ballot()));
+            log.accept(campaign.fromSlot(), campaign.recoveryEnd(), entry.ballot(campaign.ballot()));
         if (isStored)
         {
             campaign.onStored(step.nowNs());
@@ -234,7 +234,7 @@ final class Candidate extends ReplicaPart
     private int storeRecovered()
     {
         int workCount = 0;
-        while (campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() <= campaign.fence() &&
+        while (campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() <= campaign.recoveryEnd() &&
             workCount < RECOVERED_PER_STEP && !log.gate.isFull())
         {
             campaign.nextValue(value);
@@ -244,7 +244,7 @@ final class Candidate extends ReplicaPart
             }
             final boolean isStored = campaign.isNextCertain() ?
                 log.storeKnown(value.slot(), campaign.nextBallot()) :
-                log.reAccept(campaign.ballot(), campaign.fromSlot(), campaign.fence(), value.slot());
+                log.reAccept(campaign.ballot(), campaign.fromSlot(), campaign.recoveryEnd(), value.slot());
             if (!isStored)
             {
                 return workCount;
@@ -267,7 +267,7 @@ final class Candidate extends ReplicaPart
         final long linked = holders & links.good(step.nowNs());
         lastHolder = chooseHolder(linked != MemberSet.EMPTY ? linked : holders, isAnswered);
         final long slots = (long)config.limits().fetchSlots() * times.fetchFactor(lastHolder);
-        final long slotLimit = Math.min(campaign.fence() + 1, campaign.nextSlot() + slots);
+        final long slotLimit = Math.min(campaign.recoveryEnd() + 1, campaign.nextSlot() + slots);
         if (!outbox.sendFetch(lastHolder, campaign.nextSlot(), slotLimit))
         {
             return 0;

@@ -73,7 +73,7 @@ final class Follower extends ReplicaPart
     }
 
     /** Handles an accept (phase 2b). */
-    void onAccept(final long streamFrom, final long fence, final long leaderDecided, final Entry entry)
+    void onAccept(final long streamFrom, final long recoveryEnd, final long leaderDecided, final Entry entry)
     {
         final long ballot = entry.ballot();
         if (!follows(ballot))
@@ -94,7 +94,7 @@ final class Follower extends ReplicaPart
                 // Learn first: the entry may restart the chain at a later slot, and the new chain proves fewer slots
                 // decided.
                 log.learnFrom(ballot, leaderDecided);
-                onStored(ballot, log.accept(streamFrom, fence, entry));
+                onStored(ballot, log.accept(streamFrom, recoveryEnd, entry));
             }
         }
         log.learnFrom(ballot, Math.max(leaderDecided, decidedByHeartbeat(ballot)));
@@ -112,7 +112,7 @@ final class Follower extends ReplicaPart
     }
 
     /** Handles a re-accept: phase 2b for a value that this member should already have. */
-    void onReAccept(final long streamFrom, final long fence, final long leaderDecided, final Entry entry)
+    void onReAccept(final long streamFrom, final long recoveryEnd, final long leaderDecided, final Entry entry)
     {
         final long ballot = entry.ballot();
         if (!follows(ballot))
@@ -131,7 +131,7 @@ final class Follower extends ReplicaPart
         else
         {
             log.learnFrom(ballot, leaderDecided);
-            onStored(ballot, log.reAccept(ballot, streamFrom, fence, entry.slot()));
+            onStored(ballot, log.reAccept(ballot, streamFrom, recoveryEnd, entry.slot()));
         }
         log.learnFrom(ballot, leaderDecided);
     }

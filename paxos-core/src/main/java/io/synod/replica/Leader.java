@@ -60,14 +60,14 @@ final class Leader extends ReplicaPart
     {
         final long ballot = campaign.ballot();
         final long fromSlot = campaign.fromSlot();
-        final long fence = campaign.fence();
+        final long recoveryEnd = campaign.recoveryEnd();
         proposer.start(ballot, log.sessions, log.learner);
         long recoveredBytes = 0;
-        for (long slot = fromSlot; slot <= fence; slot++)
+        for (long slot = fromSlot; slot <= recoveryEnd; slot++)
         {
             recoveredBytes += proposer.onRecovered(slot);
         }
-        pipeline.start(ballot, fromSlot, fence, recoveredBytes);
+        pipeline.start(ballot, fromSlot, recoveryEnd, recoveredBytes);
         handOver.end();
         successor.start();
         preference.start(isOperatorsChoice);
@@ -465,7 +465,7 @@ final class Leader extends ReplicaPart
         }
         final int bytes = entry.length();
         final long slot = entry.slot();
-        log.acceptOwn(pipeline.chainFrom(), pipeline.fence(), entry);
+        log.acceptOwn(pipeline.chainFrom(), pipeline.recoveryEnd(), entry);
         pipeline.onProposed(bytes);
         return slot;
     }

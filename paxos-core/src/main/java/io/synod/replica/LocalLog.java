@@ -116,23 +116,23 @@ final class LocalLog
      * Accepts an entry that {@link Acceptor#fit} found to be the next one. Returns false, with nothing accepted, if the
      * journal is full.
      */
-    boolean accept(final long streamFrom, final long fence, final Entry entry)
+    boolean accept(final long streamFrom, final long recoveryEnd, final Entry entry)
     {
         final long ballot = entry.ballot();
-        return deferAccepted(acceptor.accept(streamFrom, fence, entry), ballot);
+        return deferAccepted(acceptor.accept(streamFrom, recoveryEnd, entry), ballot);
     }
 
     /** As {@link #accept}, for a value that this member holds from an earlier ballot. */
-    boolean reAccept(final long ballot, final long streamFrom, final long fence, final long slot)
+    boolean reAccept(final long ballot, final long streamFrom, final long recoveryEnd, final long slot)
     {
-        return deferAccepted(acceptor.reAccept(ballot, streamFrom, fence, slot), ballot);
+        return deferAccepted(acceptor.reAccept(ballot, streamFrom, recoveryEnd, slot), ballot);
     }
 
     /** Like {@link #accept}, for the leader's own entry, whose body was written in place in the journal. */
-    void acceptOwn(final long chainFrom, final long fence, final Entry entry)
+    void acceptOwn(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         final long ballot = entry.ballot();
-        deferAccepted(acceptor.acceptOwn(chainFrom, fence, entry), ballot);
+        deferAccepted(acceptor.acceptOwn(chainFrom, recoveryEnd, entry), ballot);
     }
 
     /**

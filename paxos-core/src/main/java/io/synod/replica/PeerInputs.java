@@ -69,7 +69,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
@@ -79,7 +79,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         if (!ignoresProposer(from, ballot) && !follower.nacks(from, ballot))
         {
             memberRole.onHigherBallot(ballot);
-            follower.onAccept(chainFrom, fence, decidedThrough, entry.ballot(ballot));
+            follower.onAccept(chainFrom, recoveryEnd, decidedThrough, entry.ballot(ballot));
         }
         step.end();
     }
@@ -89,7 +89,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
@@ -97,7 +97,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         if (!ignoresProposer(from, ballot) && !follower.nacks(from, ballot))
         {
             memberRole.onHigherBallot(ballot);
-            follower.onReAccept(chainFrom, fence, decidedThrough, entry.ballot(ballot));
+            follower.onReAccept(chainFrom, recoveryEnd, decidedThrough, entry.ballot(ballot));
         }
         step.end();
     }

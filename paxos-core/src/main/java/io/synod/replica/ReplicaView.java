@@ -66,9 +66,9 @@ public final class ReplicaView extends ReplicaPart
         return leader.pipeline.chainFrom();
     }
 
-    public long leaderFence()
+    public long leaderRecoveryEnd()
     {
-        return leader.pipeline.fence();
+        return leader.pipeline.recoveryEnd();
     }
 
     public long proposedThrough()

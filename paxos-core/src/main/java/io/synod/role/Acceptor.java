@@ -19,8 +19,8 @@ import io.synod.protocol.Verify;
  *    slots    1 ............ decided by others ............ | chainFrom .... acceptedThrough |
  *             each below chainFrom is decided               | each accepted at chainBallot   |
  *
- *    staged   recovered slots of a newer ballot, kept apart until the fence arrives:
- *                                      | stagedFrom .... stagedThrough | ... fence
+ *    staged   recovered slots of a newer ballot, kept apart until the recovery end arrives:
+ *                                      | stagedFrom .... stagedThrough | ... recovery end
  * </pre>
  * Every state change is one journal record, and only the {@code onXRecord} methods apply it. They are called after the
  * record is appended, and again during replay, so the state after a crash is the state as of the last durable record. A
@@ -122,41 +122,41 @@ public final class Acceptor implements RecordHandler
 
     /**
      * Stores an entry that is {@link Fit#NEXT}, and raises the promise to its ballot. {@code streamFrom} is the first
-     * slot of the leader's stream, and {@code fence} is the last slot that the ballot recovered.
+     * slot of the leader's stream, and {@code recoveryEnd} is the last slot that the ballot recovered.
      */
-    public long accept(final long streamFrom, final long fence, final Entry entry)
+    public long accept(final long streamFrom, final long recoveryEnd, final Entry entry)
     {
         Verify.that(
             fit(entry.ballot(), entry.slot(), streamFrom) == Fit.NEXT,
             "an accepted entry continues its stream",
             entry.slot(),
             streamFrom);
-        final long position = writer.appendAccept(streamFrom, fence, entry);
+        final long position = writer.appendAccept(streamFrom, recoveryEnd, entry);
         if (position != Journal.FULL)
         {
-            onAcceptRecord(entry.ballot(), entry.slot(), streamFrom, fence);
+            onAcceptRecord(entry.ballot(), entry.slot(), streamFrom, recoveryEnd);
         }
         return position;
     }
 
     /** Like {@link #accept}, for a value that is already stored. The caller must have checked {@link #hasValue}. */
-    public long reAccept(final long ballot, final long streamFrom, final long fence, final long slot)
+    public long reAccept(final long ballot, final long streamFrom, final long recoveryEnd, final long slot)
     {
         Verify.that(
             fit(ballot, slot, streamFrom) == Fit.NEXT, "an accepted entry continues its stream", slot, streamFrom);
-        final long position = writer.appendReAccept(ballot, streamFrom, fence, slot);
+        final long position = writer.appendReAccept(ballot, streamFrom, recoveryEnd, slot);
         if (position != Journal.FULL)
         {
-            onAcceptRecord(ballot, slot, streamFrom, fence);
+            onAcceptRecord(ballot, slot, streamFrom, recoveryEnd);
         }
         return position;
     }
 
     /** Like {@link #accept}, for the leader's own entry, whose body was written in place at the journal's tail. */
-    public long acceptOwn(final long streamFrom, final long fence, final Entry entry)
+    public long acceptOwn(final long streamFrom, final long recoveryEnd, final Entry entry)
     {
-        final long position = writer.closeBody(streamFrom, fence, entry);
-        onAcceptRecord(entry.ballot(), entry.slot(), streamFrom, fence);
+        final long position = writer.closeBody(streamFrom, recoveryEnd, entry);
+        onAcceptRecord(entry.ballot(), entry.slot(), streamFrom, recoveryEnd);
         return position;
     }
 
@@ -218,7 +218,7 @@ public final class Acceptor implements RecordHandler
     }
 
     @Override
-    public void onAcceptRecord(final long ballot, final long slot, final long streamFrom, final long fence)
+    public void onAcceptRecord(final long ballot, final long slot, final long streamFrom, final long recoveryEnd)
     {
         promisedBallot = Math.max(promisedBallot, ballot);
         if (ballot == chainBallot)
@@ -228,9 +228,9 @@ public final class Acceptor implements RecordHandler
             return;
         }
         staged.add(ballot, slot);
-        if (slot >= fence)
+        if (slot >= recoveryEnd)
         {
-            adoptStaged(fence);
+            adoptStaged(recoveryEnd);
         }
     }
 
@@ -342,10 +342,12 @@ public final class Acceptor implements RecordHandler
         acceptedThrough = Math.max(acceptedThrough, slot);
     }
 
-    /** Atomically replaces the chain with the staged one, and discards entries of older ballots above the fence. */
-    private void adoptStaged(final long fence)
+    /**
+     * Atomically replaces the chain with the staged one, and discards entries of older ballots above the recovery end.
+     */
+    private void adoptStaged(final long recoveryEnd)
     {
-        journal.dropAbove(fence, staged.ballot());
+        journal.dropAbove(recoveryEnd, staged.ballot());
         journal.adopt(staged.from(), staged.through());
         chainBallot = staged.ballot();
         chainFrom = staged.from();

@@ -14,11 +14,11 @@ import io.synod.quorum.Group;
 
 /**
  * Phase 1 of one ballot, for all slots at once ({@code docs/internals/protocol.md} 3; "Paxos Made Simple" 2.2).
- * Complete promises from a phase-1 quorum determine the <em>fence</em>, which is the last slot to recover, and the
- * value of each slot up to it.
+ * Complete promises from a phase-1 quorum determine the <em>recovery end</em>, which is the last slot to recover, and
+ * the value of each slot up to it.
  * <p>
  * The candidate then accepts these values into its own journal in order, fetching the bodies that it lacks. It becomes
- * the leader once the slot {@code fence} is stored.
+ * the leader once the slot {@code recoveryEnd} is stored.
  */
 @Internal
 public final class Campaign
@@ -51,7 +51,7 @@ public final class Campaign
     private Stage stage = Stage.IDLE;
     private long ballot = Ballot.NONE;
     private long fromSlot;
-    private long fence;
+    private long recoveryEnd;
     private long certainThrough;
     private long nextSlot;
     private long whole;
@@ -72,7 +72,7 @@ public final class Campaign
     {
         ballot = newBallot;
         fromSlot = newFromSlot;
-        fence = Slot.NONE;
+        recoveryEnd = Slot.NONE;
         certainThrough = Slot.NONE;
         nextSlot = newFromSlot;
         whole = MemberSet.EMPTY;
@@ -140,7 +140,7 @@ public final class Campaign
         {
             return false;
         }
-        final long top = fenceOf(fromSlot - 1);
+        final long top = recoveryEndOf(fromSlot - 1);
         final long membership = recovered.firstMembership(top - 1);
         for (long slot = fromSlot; slot <= (membership == Slot.NONE ? top : membership); slot++)
         {
@@ -171,28 +171,29 @@ public final class Campaign
 
     /**
      * Ends phase 1 and starts storing the recovered values. If all reported copies of a value are damaged, and a
-     * phase-1 quorum of other members never accepted it, then neither its slot nor any later one was decided. The fence
-     * is then set before that slot.
+     * phase-1 quorum of other members never accepted it, then neither its slot nor any later one was decided. The
+     * recovery end is then set before that slot.
      */
     public void recover()
     {
-        fence = fenceOf(fromSlot - 1);
-        certainThrough = recovered.firstMembership(fence - 1);
+        recoveryEnd = recoveryEndOf(fromSlot - 1);
+        certainThrough = recovered.firstMembership(recoveryEnd - 1);
         // The new membership decides the later slots, so this campaign's promises may not report them all.
         if (certainThrough != Slot.NONE)
         {
-            fence = certainThrough;
+            recoveryEnd = certainThrough;
         }
-        for (long slot = fromSlot; slot <= fence; slot++)
+        for (long slot = fromSlot; slot <= recoveryEnd; slot++)
         {
             if (!recovered.isReported(slot) || recovered.holders(slot) == 0)
             {
                 Verify.that(
-                    recovered.faulty(slot) != 0, "each slot up to the fence is reported by someone", slot, fence);
-                fence = slot - 1;
+                    recovered.faulty(slot) != 0, "each slot up to the recovery end is reported by someone", slot,
+                    recoveryEnd);
+                recoveryEnd = slot - 1;
             }
         }
-        if (certainThrough > fence)
+        if (certainThrough > recoveryEnd)
         {
             certainThrough = Slot.NONE;
         }
@@ -243,7 +244,7 @@ public final class Campaign
         }
     }
 
-    /** The members that hold the value of a recovered slot in {@code [fromSlot, fence]}. */
+    /** The members that hold the value of a recovered slot in {@code [fromSlot, recoveryEnd]}. */
     public long holders(final long slot)
     {
         return recovered.holders(slot);
@@ -252,7 +253,7 @@ public final class Campaign
     /** Records that a member no longer has the value of a slot. */
     public void onValueLost(final int memberId, final long slot)
     {
-        if (slot >= fromSlot && slot <= fence)
+        if (slot >= fromSlot && slot <= recoveryEnd)
         {
             recovered.removeHolder(memberId, slot);
         }
@@ -294,12 +295,12 @@ public final class Campaign
         return fromSlot;
     }
 
-    public long fence()
+    public long recoveryEnd()
     {
-        return fence;
+        return recoveryEnd;
     }
 
-    /** The recovered slot to be stored next; above {@link #fence()} when all are stored. */
+    /** The recovered slot to be stored next; above {@link #recoveryEnd()} when all are stored. */
     public long nextSlot()
     {
         return nextSlot;
@@ -324,7 +325,7 @@ public final class Campaign
     /**
      * Returns the end of the promise with the highest (chainBallot, acceptedThrough). Entries above it are discarded.
      */
-    private long fenceOf(final long decidedThrough)
+    private long recoveryEndOf(final long decidedThrough)
     {
         long sourceBallot = Ballot.NONE;
         long sourceThrough = Slot.NONE;

@@ -311,7 +311,7 @@ public final class PeerCursor
     private boolean probe(final Pipeline pipeline)
     {
         return outbox.sendReAccept(
-            peer, pipeline.ballot(), chainFrom, pipeline.fence(), pipeline.decidedThrough(), scratch);
+            peer, pipeline.ballot(), chainFrom, pipeline.recoveryEnd(), pipeline.decidedThrough(), scratch);
     }
 
     private boolean isMuchInFlight()
@@ -344,12 +344,13 @@ public final class PeerCursor
         Verify.that(journal.read(nextSlot, scratch), "a leader holds its chain", nextSlot, pipeline.ballot());
         Verify.that(
             scratch.ballot() == pipeline.ballot(), "a leader's chain is at its ballot", scratch.ballot(), nextSlot);
-        final long fence = pipeline.fence();
+        final long recoveryEnd = pipeline.recoveryEnd();
         final long decidedThrough = pipeline.decidedThrough();
-        if (!isProbing && !needsBodies && nextSlot <= fence && MemberSet.contains(campaign.holders(nextSlot), peer))
+        if (!isProbing && !needsBodies && nextSlot <= recoveryEnd &&
+            MemberSet.contains(campaign.holders(nextSlot), peer))
         {
-            return outbox.sendReAccept(peer, pipeline.ballot(), chainFrom, fence, decidedThrough, scratch);
+            return outbox.sendReAccept(peer, pipeline.ballot(), chainFrom, recoveryEnd, decidedThrough, scratch);
         }
-        return outbox.sendAccept(peer, pipeline.ballot(), chainFrom, fence, decidedThrough, scratch);
+        return outbox.sendAccept(peer, pipeline.ballot(), chainFrom, recoveryEnd, decidedThrough, scratch);
     }
 }

@@ -18,7 +18,7 @@ public final class Pipeline
     private final AckTable acks;
     private long ballot = Ballot.NONE;
     private long chainFrom;
-    private long fence;
+    private long recoveryEnd;
     private long proposedThrough;
     private long decidedThrough;
     private long undecidedBytes;
@@ -30,15 +30,16 @@ public final class Pipeline
     }
 
     /**
-     * Starts a leadership. The recovered slots are {@code [firstUndecided, newFence]}, which may be empty, and
+     * Starts a leadership. The recovered slots are {@code [firstUndecided, newRecoveryEnd]}, which may be empty, and
      * {@code recoveredBytes} is the total length of their bodies.
      */
-    public void start(final long newBallot, final long firstUndecided, final long newFence, final long recoveredBytes)
+    public void start(final long newBallot, final long firstUndecided, final long newRecoveryEnd,
+        final long recoveredBytes)
     {
         ballot = newBallot;
         chainFrom = firstUndecided;
-        fence = newFence;
-        proposedThrough = newFence;
+        recoveryEnd = newRecoveryEnd;
+        proposedThrough = newRecoveryEnd;
         decidedThrough = firstUndecided - 1;
         undecidedBytes = recoveredBytes;
         acks.reset();
@@ -100,9 +101,9 @@ public final class Pipeline
         return chainFrom;
     }
 
-    public long fence()
+    public long recoveryEnd()
     {
-        return fence;
+        return recoveryEnd;
     }
 
     public long proposedThrough()
@@ -121,6 +122,6 @@ public final class Pipeline
      */
     public boolean hasDecidedOwn()
     {
-        return decidedThrough > fence && decidedThrough > Slot.NONE;
+        return decidedThrough > recoveryEnd && decidedThrough > Slot.NONE;
     }
 }

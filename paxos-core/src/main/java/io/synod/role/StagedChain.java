@@ -6,7 +6,10 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 
-/** The recovered slots of a new ballot. They are kept apart from the chain until the slot {@code fence} has arrived. */
+/**
+ * The recovered slots of a new ballot. They are kept apart from the chain until the slot {@code recoveryEnd} has
+ * arrived.
+ */
 final class StagedChain
 {
     private final JournalRecords journal;

@@ -50,7 +50,7 @@ final class LoneDecisionTest
         offer(1);
         step();
         decide();
-        assertEquals(List.of("accept -> 1 1.0 slot 3 chain from 1 fence 0 decided 2"), outbox.take());
+        assertEquals(List.of("accept -> 1 1.0 slot 3 chain from 1 recoveryEnd 0 decided 2"), outbox.take());
         step();
         assertEquals(List.of("heartbeat -> 1 leader 1.0 decided 3"), outbox.take());
         step();
@@ -65,8 +65,8 @@ final class LoneDecisionTest
         decide();
         offer(2);
         step();
-        assertEquals(List.of("accept -> 1 1.0 slot 3 chain from 1 fence 0 decided 2",
-            "accept -> 1 1.0 slot 4 chain from 1 fence 0 decided 3"), outbox.take());
+        assertEquals(List.of("accept -> 1 1.0 slot 3 chain from 1 recoveryEnd 0 decided 2",
+            "accept -> 1 1.0 slot 4 chain from 1 recoveryEnd 0 decided 3"), outbox.take());
     }
 
     private void decide()

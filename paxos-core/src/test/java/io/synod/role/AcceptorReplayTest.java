@@ -155,7 +155,7 @@ final class AcceptorReplayTest
             final long expected = acceptor.expectedSlot(ballot);
             final long streamFrom = decidedThrough + 1;
             final long slot = expected == 0 ? streamFrom : expected + random.nextInt(3) - 1L;
-            final long fence = random.nextBoolean() ? 0 : streamFrom + random.nextInt(4);
+            final long recoveryEnd = random.nextBoolean() ? 0 : streamFrom + random.nextInt(4);
             if (slot < 1 || acceptor.fit(ballot, slot, streamFrom) != Acceptor.Fit.NEXT)
             {
                 return;
@@ -163,11 +163,11 @@ final class AcceptorReplayTest
             final Entry held = new Entry();
             if (random.nextBoolean() && journal.read(slot, held))
             {
-                acceptor.reAccept(ballot, streamFrom, fence, slot);
+                acceptor.reAccept(ballot, streamFrom, recoveryEnd, slot);
             }
             else
             {
-                acceptor.accept(streamFrom, fence, Entries.noOp(slot, ballot));
+                acceptor.accept(streamFrom, recoveryEnd, Entries.noOp(slot, ballot));
             }
         }
     }

@@ -186,7 +186,7 @@ final class AcceptorTest
 
     /** Scenario NoAtomic. */
     @Test
-    void recoveredSlotsStayAsideUntilTheFenceIsStored()
+    void recoveredSlotsStayAsideUntilTheRecoveryEndIsStored()
     {
         accept(B1, 1, 1, 0);
         accept(B1, 2, 1, 0);
@@ -243,7 +243,7 @@ final class AcceptorTest
     }
 
     @Test
-    void adoptionEmptiesWhatLowerBallotsLeftAboveTheFence()
+    void adoptionEmptiesWhatLowerBallotsLeftAboveTheRecoveryEnd()
     {
         for (long slot = 1; slot <= 5; slot++)
         {
@@ -258,7 +258,7 @@ final class AcceptorTest
 
     /** Scenario DropAll: what is known decided at this ballot or a higher one stays. */
     @Test
-    void adoptionKeepsEntriesOfItsOwnBallotAboveTheFence()
+    void adoptionKeepsEntriesOfItsOwnBallotAboveTheRecoveryEnd()
     {
         accept(B1, 1, 1, 0);
         acceptor.takeDecided(Entries.noOp(2, B2));
@@ -397,9 +397,9 @@ final class AcceptorTest
         assertNotEquals(B2, after.at(2).ballot());
     }
 
-    private void accept(final long ballot, final long slot, final long streamFrom, final long fence)
+    private void accept(final long ballot, final long slot, final long streamFrom, final long recoveryEnd)
     {
-        assertNotEquals(Journal.FULL, acceptor.accept(streamFrom, fence, Entries.noOp(slot, ballot)));
+        assertNotEquals(Journal.FULL, acceptor.accept(streamFrom, recoveryEnd, Entries.noOp(slot, ballot)));
     }
 
     private void assertState(

@@ -42,7 +42,7 @@ final class CampaignTest
         assertTrue(campaign.hasQuorum());
         campaign.recover();
         assertEquals(Stage.RECOVERING, campaign.stage());
-        assertEquals(0, campaign.fence());
+        assertEquals(0, campaign.recoveryEnd());
         assertEquals(1, campaign.nextSlot());
     }
 
@@ -63,7 +63,7 @@ final class CampaignTest
         promise(0, part(B1, 1, 4, B1, B1, B1, B1));
         promise(1, part(B2, 1, 2, B2, B2));
         campaign.recover();
-        assertEquals(2, campaign.fence());
+        assertEquals(2, campaign.recoveryEnd());
         assertValues(B2, B2);
     }
 
@@ -74,32 +74,32 @@ final class CampaignTest
         promise(0, part(B1, 1, 2, B1, B1));
         promise(1, part(B1, 1, 3, B1, B1, B1));
         campaign.recover();
-        assertEquals(3, campaign.fence());
+        assertEquals(3, campaign.recoveryEnd());
     }
 
-    /** Scenario NoVoid: what lies above the fence was accepted by no quorum. */
+    /** Scenario NoVoid: what lies above the recovery end was accepted by no quorum. */
     @Test
-    void entriesAboveTheFenceAreVoidWhateverTheirBallot()
+    void entriesAboveTheRecoveryEndAreVoidWhateverTheirBallot()
     {
         campaign.start(OWN, 1, 0);
         promise(0, part(B2, 1, 1, B2, B1, B1));
         promise(1, part(B1, 1, 3, B1, B1, B1));
         campaign.recover();
-        assertEquals(1, campaign.fence());
+        assertEquals(1, campaign.recoveryEnd());
         assertValues(B2);
     }
 
-    /** Scenario members FenceLow. */
+    /** Scenario members RecoveryEndLow. */
     @Test
-    void theFenceIsNeverBelowWhatTheCandidateKnowsDecided()
+    void theRecoveryEndIsNeverBelowWhatTheCandidateKnowsDecided()
     {
         campaign.start(OWN, 6, 0);
         promise(0, partFrom(6, B1, 1, 3));
         promise(1, partFrom(6, B1, 1, 2));
         assertTrue(campaign.hasQuorum());
         campaign.recover();
-        assertEquals(5, campaign.fence());
-        assertTrue(campaign.nextSlot() > campaign.fence());
+        assertEquals(5, campaign.recoveryEnd());
+        assertTrue(campaign.nextSlot() > campaign.recoveryEnd());
     }
 
     @Test
@@ -183,7 +183,7 @@ final class CampaignTest
             }
             assertTrue(campaign.hasQuorum());
             campaign.recover();
-            assertEquals(200, campaign.fence());
+            assertEquals(200, campaign.recoveryEnd());
             for (long slot = 3; slot <= 200; slot++)
             {
                 assertEquals(0b10, campaign.holders(slot), "seed " + seed);
@@ -222,7 +222,7 @@ final class CampaignTest
         assertFalse(campaign.hasQuorum());
         promise(2, part(0, 1, 0));
         campaign.recover();
-        assertEquals(1, campaign.fence());
+        assertEquals(1, campaign.recoveryEnd());
         assertValues(B1);
     }
 
@@ -234,7 +234,7 @@ final class CampaignTest
         promise(1, part(0, 1, 0));
         campaign.recover();
         promise(2, part(B1, 1, 3, B1, B1, B1));
-        assertEquals(0, campaign.fence());
+        assertEquals(0, campaign.recoveryEnd());
         assertFalse(campaign.isWhole(2));
         campaign.end();
         assertEquals(Stage.IDLE, campaign.stage());
@@ -270,7 +270,7 @@ final class CampaignTest
         promise(2, part(B1, 1, 1, B1));
         assertTrue(campaign.hasQuorum());
         campaign.recover();
-        assertEquals(1, campaign.fence(), "not the older value, which another chain has left");
+        assertEquals(1, campaign.recoveryEnd(), "not the older value, which another chain has left");
         assertValues(B1);
     }
 
@@ -289,7 +289,7 @@ final class CampaignTest
     }
 
     @Test
-    void aFaultySlotAboveTheFenceHoldsNothingUp()
+    void aFaultySlotAboveTheRecoveryEndHoldsNothingUp()
     {
         campaign.start(OWN, 1, 0);
         final PromisePart damaged = new PromisePart().summary(B1, 1, 1, 0, 1).range(1, 3, true);
@@ -314,7 +314,7 @@ final class CampaignTest
     }
 
     @Test
-    void aSlotUpToTheFenceThatNobodyReportsIsABrokenInvariant()
+    void aSlotUpToTheRecoveryEndThatNobodyReportsIsABrokenInvariant()
     {
         campaign.start(OWN, 1, 0);
         promise(0, part(B1, 1, 2, B1));
@@ -348,7 +348,7 @@ final class CampaignTest
         parts(1, 5_000, B1).forEach(part -> promise(1, part));
         promise(0, part(0, 1, 0));
         campaign.recover();
-        assertEquals(5_000, campaign.fence());
+        assertEquals(5_000, campaign.recoveryEnd());
     }
 
     @Test

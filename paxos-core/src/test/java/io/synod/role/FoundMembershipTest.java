@@ -51,7 +51,7 @@ final class FoundMembershipTest
         assertTrue(campaign.hasQuorum());
         campaign.recover();
 
-        assertEquals(2, campaign.fence());
+        assertEquals(2, campaign.recoveryEnd());
         assertTrue(campaign.isNextCertain());
         campaign.onStored(1);
         assertTrue(campaign.isNextCertain());
@@ -81,7 +81,7 @@ final class FoundMembershipTest
         begin(promise);
         campaign.recover();
 
-        assertEquals(2, campaign.fence());
+        assertEquals(2, campaign.recoveryEnd());
         assertFalse(campaign.isNextCertain());
     }
 }

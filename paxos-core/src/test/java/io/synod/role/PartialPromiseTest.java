@@ -39,7 +39,7 @@ final class PartialPromiseTest
 
         assertTrue(campaign.hasQuorum());
         campaign.recover();
-        assertEquals(2, campaign.fence());
+        assertEquals(2, campaign.recoveryEnd());
         assertEquals(originOfNext(), originOfNext());
     }
 

@@ -321,7 +321,7 @@ final class PaxosClaimsTest
             campaign.recover();
             final Entry value = new Entry();
             campaign.nextValue(value);
-            return campaign.fence() == 0 ? Entries.noOp(1, ballot) :
+            return campaign.recoveryEnd() == 0 ? Entries.noOp(1, ballot) :
                 Entries.at(Entries.noOp(1, value.originBallot()), ballot);
         }
 

@@ -54,8 +54,8 @@ final class PeerCursorTest
         propose(2);
         assertEquals(2, send(0));
         assertEquals(
-            List.of("accept -> 1 3.0 slot 1 chain from 1 fence 0 decided 0",
-                "accept -> 1 3.0 slot 2 chain from 1 fence 0 decided 0"),
+            List.of("accept -> 1 3.0 slot 1 chain from 1 recoveryEnd 0 decided 0",
+                "accept -> 1 3.0 slot 2 chain from 1 recoveryEnd 0 decided 0"),
             outbox.take());
         assertEquals(0, send(0));
     }
@@ -102,11 +102,11 @@ final class PeerCursorTest
         outbox.take();
 
         send(LATE);
-        assertEquals(List.of("reAccept -> 1 3.0 slot 1 chain from 1 fence 0 decided 0"), outbox.take());
+        assertEquals(List.of("reAccept -> 1 3.0 slot 1 chain from 1 recoveryEnd 0 decided 0"), outbox.take());
 
         gaps(1, 1);
         send(LATE);
-        assertEquals(List.of("accept -> 1 3.0 slot 1 chain from 1 fence 0 decided 0"), outbox.take());
+        assertEquals(List.of("accept -> 1 3.0 slot 1 chain from 1 recoveryEnd 0 decided 0"), outbox.take());
         cursor.onAccepted(1, LATE);
         assertEquals(0, cursor.sendingLength());
     }
@@ -155,7 +155,7 @@ final class PeerCursorTest
         cursor.onAccepted(1, 7 * LATE);
         send(7 * LATE);
 
-        assertEquals(List.of("reAccept -> 1 3.0 slot 2 chain from 1 fence 0 decided 0"), outbox.take());
+        assertEquals(List.of("reAccept -> 1 3.0 slot 2 chain from 1 recoveryEnd 0 decided 0"), outbox.take());
     }
 
     /** The peer may have fetched the slots that it acknowledges, and lack the next ones. */
@@ -195,7 +195,7 @@ final class PeerCursorTest
         links.hear(1, 1, 0, 6 * LATE + 1);
         send(6 * LATE + 1);
 
-        assertEquals(List.of("accept -> 1 3.0 slot 4 chain from 4 fence 0 decided 3"), outbox.take());
+        assertEquals(List.of("accept -> 1 3.0 slot 4 chain from 4 recoveryEnd 0 decided 3"), outbox.take());
     }
 
     @Test
@@ -285,7 +285,8 @@ final class PeerCursorTest
         gaps(1, 3);
         send(1);
         assertEquals(
-            List.of("accept -> 1 3.0 slot 3 chain from 1 fence 0 decided 0"), outbox.take(), "in the same stream");
+            List.of("accept -> 1 3.0 slot 3 chain from 1 recoveryEnd 0 decided 0"), outbox.take(),
+            "in the same stream");
         cursor.onAccepted(3, 1);
         send(1);
         assertEquals(slots(4, 5), slotsOf(outbox.take()));
@@ -301,8 +302,8 @@ final class PeerCursorTest
         cursor.onGap(Slot.NONE, pipeline, 1);
         send(1);
         assertEquals(
-            List.of("accept -> 1 3.0 slot 4 chain from 4 fence 0 decided 3",
-                "accept -> 1 3.0 slot 5 chain from 4 fence 0 decided 3"),
+            List.of("accept -> 1 3.0 slot 4 chain from 4 recoveryEnd 0 decided 3",
+                "accept -> 1 3.0 slot 5 chain from 4 recoveryEnd 0 decided 3"),
             outbox.take());
     }
 
@@ -328,7 +329,7 @@ final class PeerCursorTest
         assertEquals(1, cursor.nextSlot() - pipeline.decidedThrough(), "head of the log");
         outbox.roomForAll();
         send(0);
-        assertEquals("accept -> 1 3.0 slot 10 chain from 10 fence 0 decided 9", outbox.take().get(0));
+        assertEquals("accept -> 1 3.0 slot 10 chain from 10 recoveryEnd 0 decided 9", outbox.take().get(0));
     }
 
     @Test
@@ -397,7 +398,7 @@ final class PeerCursorTest
         cursor.onGap(3, pipeline, LATE);
 
         assertEquals(1, send(LATE));
-        assertEquals(List.of("accept -> 1 3.0 slot 3 chain from 1 fence 0 decided 0"), outbox.take());
+        assertEquals(List.of("accept -> 1 3.0 slot 3 chain from 1 recoveryEnd 0 decided 0"), outbox.take());
     }
 
     private void sendLongAndHearReport()
@@ -418,8 +419,8 @@ final class PeerCursorTest
         recover();
         send(0);
         assertEquals(
-            List.of("reAccept -> 1 3.0 slot 1 chain from 1 fence 2 decided 0",
-                "accept -> 1 3.0 slot 2 chain from 1 fence 2 decided 0"),
+            List.of("reAccept -> 1 3.0 slot 1 chain from 1 recoveryEnd 2 decided 0",
+                "accept -> 1 3.0 slot 2 chain from 1 recoveryEnd 2 decided 0"),
             outbox.take());
 
         // when: it turns out not to hold it any more
@@ -428,7 +429,7 @@ final class PeerCursorTest
         send(0);
 
         // then
-        assertEquals("accept -> 1 3.0 slot 1 chain from 1 fence 2 decided 0", outbox.take().get(0));
+        assertEquals("accept -> 1 3.0 slot 1 chain from 1 recoveryEnd 2 decided 0", outbox.take().get(0));
     }
 
     @Test
@@ -443,7 +444,7 @@ final class PeerCursorTest
         send(0);
 
         // then
-        assertEquals(List.of("accept -> 1 3.0 slot 1 chain from 1 fence 2 decided 0"), outbox.take());
+        assertEquals(List.of("accept -> 1 3.0 slot 1 chain from 1 recoveryEnd 2 decided 0"), outbox.take());
     }
 
     @Test
@@ -462,7 +463,7 @@ final class PeerCursorTest
         send(LATE);
 
         // then
-        assertEquals(List.of("accept -> 1 3.0 slot 2 chain from 1 fence 2 decided 0"), outbox.take());
+        assertEquals(List.of("accept -> 1 3.0 slot 2 chain from 1 recoveryEnd 2 decided 0"), outbox.take());
     }
 
     @Test

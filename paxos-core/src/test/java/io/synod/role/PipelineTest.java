@@ -19,12 +19,12 @@ final class PipelineTest
     private final Pipeline pipeline = new Pipeline(new Group(Membership.ofVoters(3)), LIMITS);
 
     @Test
-    void givesSlotsBehindTheFence()
+    void givesSlotsBehindTheRecoveryEnd()
     {
         pipeline.start(BALLOT, 5, 7, 300);
         assertEquals(BALLOT, pipeline.ballot());
         assertEquals(5, pipeline.chainFrom());
-        assertEquals(7, pipeline.fence());
+        assertEquals(7, pipeline.recoveryEnd());
         assertEquals(4, pipeline.decidedThrough());
         assertEquals(8, pipeline.nextSlot());
         pipeline.onProposed(10);
@@ -90,7 +90,7 @@ final class PipelineTest
     }
 
     @Test
-    void hasDecidedItsOwnWhenASlotAboveTheFenceIsDecided()
+    void hasDecidedItsOwnWhenASlotAboveTheRecoveryEndIsDecided()
     {
         pipeline.start(BALLOT, 5, 7, 0);
         pipeline.onProposed(0);

@@ -218,12 +218,12 @@ public final class DirectCluster
             final int to,
             final long ballot,
             final long chainFrom,
-            final long fence,
+            final long recoveryEnd,
             final long decidedThrough,
             final Entry entry)
         {
             final Entry copy = Copies.of(entry);
-            return post(to, inbox -> inbox.onAccept(from, ballot, chainFrom, fence, decidedThrough, copy));
+            return post(to, inbox -> inbox.onAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, copy));
         }
 
         @Override
@@ -231,12 +231,12 @@ public final class DirectCluster
             final int to,
             final long ballot,
             final long chainFrom,
-            final long fence,
+            final long recoveryEnd,
             final long decidedThrough,
             final Entry entry)
         {
             final Entry copy = Copies.of(entry).noBody();
-            return post(to, inbox -> inbox.onReAccept(from, ballot, chainFrom, fence, decidedThrough, copy));
+            return post(to, inbox -> inbox.onReAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, copy));
         }
 
         @Override

@@ -69,12 +69,12 @@ public final class RecordingOutbox implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
-        return add("accept -> %d %s slot %d chain from %d fence %d decided %d", to, Ballot.toString(ballot),
-            entry.slot(), chainFrom, fence, decidedThrough);
+        return add("accept -> %d %s slot %d chain from %d recoveryEnd %d decided %d", to, Ballot.toString(ballot),
+            entry.slot(), chainFrom, recoveryEnd, decidedThrough);
     }
 
     @Override
@@ -82,12 +82,12 @@ public final class RecordingOutbox implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
-        return add("reAccept -> %d %s slot %d chain from %d fence %d decided %d", to, Ballot.toString(ballot),
-            entry.slot(), chainFrom, fence, decidedThrough);
+        return add("reAccept -> %d %s slot %d chain from %d recoveryEnd %d decided %d", to, Ballot.toString(ballot),
+            entry.slot(), chainFrom, recoveryEnd, decidedThrough);
     }
 
     @Override

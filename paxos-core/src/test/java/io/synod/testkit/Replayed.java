@@ -22,7 +22,7 @@ public final class Replayed implements RecordHandler
     }
 
     @Override
-    public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long fence)
+    public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long recoveryEnd)
     {
         journal.place(slot);
     }

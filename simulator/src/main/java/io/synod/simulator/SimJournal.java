@@ -83,11 +83,11 @@ final class SimJournal implements Journal
     }
 
     @Override
-    public long closeBody(final long chainFrom, final long fence, final Entry entry)
+    public long closeBody(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         crashPoint.onCall();
-        final long end = mapped.closeBody(chainFrom, fence, entry);
-        memory.appendAccept(chainFrom, fence, entry);
+        final long end = mapped.closeBody(chainFrom, recoveryEnd, entry);
+        memory.appendAccept(chainFrom, recoveryEnd, entry);
         return onAppended.applyAsLong(end);
     }
 
@@ -101,19 +101,20 @@ final class SimJournal implements Journal
     }
 
     @Override
-    public long appendAccept(final long chainFrom, final long fence, final Entry entry)
+    public long appendAccept(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         crashPoint.onCall();
         return appended(
-            mapped.appendAccept(chainFrom, fence, entry), () -> memory.appendAccept(chainFrom, fence, entry));
+            mapped.appendAccept(chainFrom, recoveryEnd, entry), () ->
+            memory.appendAccept(chainFrom, recoveryEnd, entry));
     }
 
     @Override
-    public long appendReAccept(final long ballot, final long chainFrom, final long fence, final long slot)
+    public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
         crashPoint.onCall();
-        return appended(mapped.appendReAccept(ballot, chainFrom, fence, slot),
-            () -> memory.appendReAccept(ballot, chainFrom, fence, slot));
+        return appended(mapped.appendReAccept(ballot, chainFrom, recoveryEnd, slot),
+            () -> memory.appendReAccept(ballot, chainFrom, recoveryEnd, slot));
     }
 
     @Override
@@ -322,12 +323,12 @@ final class SimJournal implements Journal
         }
 
         @Override
-        public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long fence)
+        public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long recoveryEnd)
         {
             final MemoryRecord record = next();
             same(record, record.ballot() == ballot && record.slot() == slot && record.chainFrom() == chainFrom &&
-                record.fence() == fence && isAccept(record));
-            handler.onAcceptRecord(ballot, slot, chainFrom, fence);
+                record.recoveryEnd() == recoveryEnd && isAccept(record));
+            handler.onAcceptRecord(ballot, slot, chainFrom, recoveryEnd);
         }
 
         @Override

@@ -40,13 +40,13 @@ record SpyOutbox(
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         crashPoint.onCall();
         checker.usesBallot(ballot);
-        return outbox.sendAccept(to, ballot, chainFrom, fence, decidedThrough, entry);
+        return outbox.sendAccept(to, ballot, chainFrom, recoveryEnd, decidedThrough, entry);
     }
 
     @Override
@@ -54,13 +54,13 @@ record SpyOutbox(
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         crashPoint.onCall();
         checker.usesBallot(ballot);
-        return outbox.sendReAccept(to, ballot, chainFrom, fence, decidedThrough, entry);
+        return outbox.sendReAccept(to, ballot, chainFrom, recoveryEnd, decidedThrough, entry);
     }
 
     @Override

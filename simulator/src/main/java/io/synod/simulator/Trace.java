@@ -106,7 +106,7 @@ public final class Trace
             default -> write(
                 memberId, isProposal(memberId, record) ? "Propose" : "Accept", "b", record.ballot(), "slot",
                 record.slot(), "origin", record.originBallot(), "value", record.checksum(), "from",
-                record.chainFrom(), "fence", record.fence());
+                record.chainFrom(), "fence", record.recoveryEnd());
         }
     }
 
@@ -114,7 +114,8 @@ public final class Trace
     {
         elections++;
         mix(view.ledBallot());
-        write(memberId, "Lead", "b", view.ledBallot(), "from", view.leaderChainFrom(), "fence", view.leaderFence());
+        write(memberId, "Lead", "b", view.ledBallot(), "from", view.leaderChainFrom(), "fence",
+            view.leaderRecoveryEnd());
     }
 
     /** Traces an advance of the member's decided slot. */

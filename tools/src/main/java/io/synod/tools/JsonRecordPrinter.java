@@ -81,7 +81,7 @@ final class JsonRecordPrinter implements RecordPrinter
         json.writeStringField("ballot", Ballot.toString(entry.ballot()));
         json.writeStringField("originBallot", Ballot.toString(entry.originBallot()));
         json.writeNumberField("chainFrom", record.chainFrom());
-        json.writeNumberField("fence", record.fence());
+        json.writeNumberField("fence", record.recoveryEnd());
         json.writeNumberField("firstSequence", entry.firstSequence());
         json.writeNumberField("commandCount", entry.commandCount());
         json.writeNumberField("timeNs", entry.timeNs());

@@ -57,7 +57,7 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
             .append(" ballot ").append(Ballot.toString(entry.ballot()))
             .append(" origin ").append(Ballot.toString(entry.originBallot()))
             .append(" chainFrom ").append(record.chainFrom())
-            .append(" fence ").append(record.fence())
+            .append(" fence ").append(record.recoveryEnd())
             .append(" sequence ").append(entry.firstSequence()).append('+').append(entry.commandCount())
             .append(" time ").append(Instant.ofEpochSecond(0, entry.timeNs()));
         if (record.bodyPosition() != record.position())

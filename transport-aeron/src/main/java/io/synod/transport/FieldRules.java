@@ -56,9 +56,10 @@ public final class FieldRules
     }
 
     /** Checks the slot fields of an accept: all must be in range, and the slot must not precede its chain. */
-    static FrameError checkStream(final long slot, final long chainFrom, final long fence, final long decidedThrough)
+    static FrameError checkStream(final long slot, final long chainFrom, final long recoveryEnd,
+        final long decidedThrough)
     {
-        if (!isSlot(slot) || !isSlot(chainFrom) || !isSlotOrNone(fence) || !isSlotOrNone(decidedThrough))
+        if (!isSlot(slot) || !isSlot(chainFrom) || !isSlotOrNone(recoveryEnd) || !isSlotOrNone(decidedThrough))
         {
             return FrameError.SLOT;
         }

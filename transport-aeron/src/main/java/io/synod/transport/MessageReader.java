@@ -117,9 +117,9 @@ final class MessageReader
             return owned;
         }
         final long chainFrom = accept.chainFrom();
-        final long fence = accept.fence();
+        final long recoveryEnd = accept.recoveryEnd();
         final long decidedThrough = accept.decidedThrough();
-        final FrameError stream = FieldRules.checkStream(accept.entry().slot(), chainFrom, fence, decidedThrough);
+        final FrameError stream = FieldRules.checkStream(accept.entry().slot(), chainFrom, recoveryEnd, decidedThrough);
         if (stream != FrameError.NONE)
         {
             return stream;
@@ -128,7 +128,7 @@ final class MessageReader
             entryCodec.decode(accept.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
         if (refusal == FrameError.NONE)
         {
-            inbox.onAccept(from, ballot, chainFrom, fence, decidedThrough, entryCodec.entry);
+            inbox.onAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, entryCodec.entry);
         }
         return refusal;
     }
@@ -148,9 +148,9 @@ final class MessageReader
             return origin;
         }
         final long chainFrom = reAccept.chainFrom();
-        final long fence = reAccept.fence();
+        final long recoveryEnd = reAccept.recoveryEnd();
         final long decidedThrough = reAccept.decidedThrough();
-        final FrameError stream = FieldRules.checkStream(reAccept.slot(), chainFrom, fence, decidedThrough);
+        final FrameError stream = FieldRules.checkStream(reAccept.slot(), chainFrom, recoveryEnd, decidedThrough);
         if (stream != FrameError.NONE)
         {
             return stream;
@@ -160,7 +160,7 @@ final class MessageReader
             .ballot(ballot)
             .originBallot(reAccept.originBallot())
             .checksum((int)reAccept.checksum());
-        inbox.onReAccept(from, ballot, chainFrom, fence, decidedThrough, bodiless);
+        inbox.onReAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, bodiless);
         return FrameError.NONE;
     }
 

@@ -86,14 +86,14 @@ public final class PeerEncoder implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         accept.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot)
             .chainFrom(chainFrom)
-            .fence(fence)
+            .recoveryEnd(recoveryEnd)
             .decidedThrough(decidedThrough);
         EntryCodec.encode(accept.entry(), entry);
         return head.sendWithBody(
@@ -105,14 +105,14 @@ public final class PeerEncoder implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         reAccept.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot)
             .chainFrom(chainFrom)
-            .fence(fence)
+            .recoveryEnd(recoveryEnd)
             .decidedThrough(decidedThrough)
             .slot(entry.slot())
             .originBallot(entry.originBallot())

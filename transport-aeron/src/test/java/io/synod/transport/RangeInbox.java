@@ -70,13 +70,13 @@ final class RangeInbox implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         isOwned(ballot, from);
         isSlot(chainFrom);
-        isWatermark(fence);
+        isWatermark(recoveryEnd);
         isWatermark(decidedThrough);
         isSlot(entry.slot());
         that(chainFrom <= entry.slot() && entry.ballot() == ballot);
@@ -141,12 +141,12 @@ final class RangeInbox implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         called(from);
-        isStream(from, ballot, chainFrom, fence, decidedThrough, entry);
+        isStream(from, ballot, chainFrom, recoveryEnd, decidedThrough, entry);
         isWhole(from, entry);
     }
 
@@ -155,12 +155,12 @@ final class RangeInbox implements Inbox
         final int from,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         called(from);
-        isStream(from, ballot, chainFrom, fence, decidedThrough, entry);
+        isStream(from, ballot, chainFrom, recoveryEnd, decidedThrough, entry);
         that(entry.length() == 0);
     }
 

@@ -170,16 +170,17 @@ public final class ChosenLog
 
     /**
      * Checks that a new leader has recovered every value chosen at a lower ballot. The leader's chain begins at
-     * {@code firstUndecided}, and {@code fence} is its last recovered slot.
+     * {@code firstUndecided}, and {@code recoveryEnd} is its last recovered slot.
      */
-    public void onLead(final long ballot, final long firstUndecided, final long fence)
+    public void onLead(final long ballot, final long firstUndecided, final long recoveryEnd)
     {
         for (long slot = firstUndecided; slot <= chosenThrough; slot++)
         {
             if (chosenOrigin.get(slot) != Ballot.NONE && chosenBallot.get(slot) < ballot)
             {
-                Violation.check(slot <= fence, "I5", "a chosen slot above the fence of a later leader", ballot, slot,
-                    fence);
+                Violation.check(slot <= recoveryEnd, "I5", "a chosen slot above the recovery end of a later leader",
+                    ballot, slot,
+                    recoveryEnd);
                 checkAfterChosen(slot, ballot, values.get(key(ballot, slot)));
             }
         }

@@ -104,7 +104,7 @@ final class DurableMirror
         }
         staged.put(slot, record.originBallot());
         stagedThrough = slot;
-        if (slot >= record.fence())
+        if (slot >= record.recoveryEnd())
         {
             chainBallot = ballot;
             chainFrom = stagedFrom;

@@ -145,7 +145,7 @@ public final class MemberChecker
             usesBallot(view.ledBallot());
             runOfBallot.put(-view.ledBallot(), 1);
             leads.onLead(memberId, view);
-            chosen.onLead(view.ledBallot(), view.leaderChainFrom(), view.leaderFence());
+            chosen.onLead(view.ledBallot(), view.leaderChainFrom(), view.leaderRecoveryEnd());
         }
         roleBefore = replica.role();
         ledBefore = view.ledBallot();

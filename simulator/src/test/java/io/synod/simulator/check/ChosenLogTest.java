@@ -103,7 +103,7 @@ final class ChosenLogTest
     }
 
     @Test
-    void i5FindsALeaderWhoseFenceIsBelowWhatIsChosen()
+    void i5FindsALeaderWhoseRecoveryEndIsBelowWhatIsChosen()
     {
         choose(B1, 1, B1);
         choose(B1, 2, B1);

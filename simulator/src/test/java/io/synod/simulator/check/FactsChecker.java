@@ -78,7 +78,7 @@ public final class FactsChecker
     {
         for (final MemberFacts.Led led : facts.led)
         {
-            chosen.onLead(led.ballot(), led.firstUndecided(), led.fence());
+            chosen.onLead(led.ballot(), led.firstUndecided(), led.recoveryEnd());
         }
         for (final MemoryRecord record : facts.decided.values())
         {

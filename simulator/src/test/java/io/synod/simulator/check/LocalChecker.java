@@ -122,7 +122,7 @@ public final class LocalChecker
         {
             ledBefore = view.ledBallot();
             usesBallot(ledBefore);
-            facts.led.add(new MemberFacts.Led(ledBefore, view.leaderChainFrom(), view.leaderFence()));
+            facts.led.add(new MemberFacts.Led(ledBefore, view.leaderChainFrom(), view.leaderRecoveryEnd()));
         }
         final long decided = replica.decidedThrough();
         check(decided >= decidedBefore, "I9", "decidedThrough falls", decided, decidedBefore);

@@ -20,7 +20,7 @@ public final class MemberFacts
     }
 
     /** A leadership as it began. */
-    record Led(long ballot, long firstUndecided, long fence)
+    record Led(long ballot, long firstUndecided, long recoveryEnd)
     {
     }
 

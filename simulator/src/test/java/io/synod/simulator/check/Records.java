@@ -33,10 +33,10 @@ final class Records
     }
 
     static MemoryRecord accept(
-        final long ballot, final long slot, final long originBallot, final long chainFrom, final long fence)
+        final long ballot, final long slot, final long originBallot, final long chainFrom, final long recoveryEnd)
     {
         return record(
-            MemoryRecord.Type.ACCEPT, ballot, slot, chainFrom, fence, originBallot, EntryKind.NO_OP, 1, 0, 0, 0);
+            MemoryRecord.Type.ACCEPT, ballot, slot, chainFrom, recoveryEnd, originBallot, EntryKind.NO_OP, 1, 0, 0, 0);
     }
 
     static MemoryRecord promise(final long ballot)
@@ -80,7 +80,7 @@ final class Records
         final long ballot,
         final long slot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long originBallot,
         final byte kind,
         final long firstSequence,
@@ -88,7 +88,7 @@ final class Records
         final long timeNs,
         final long endPosition)
     {
-        return new MemoryRecord(type, ballot, slot, chainFrom, fence, originBallot, kind, 1, firstSequence,
+        return new MemoryRecord(type, ballot, slot, chainFrom, recoveryEnd, originBallot, kind, 1, firstSequence,
             commandCount, timeNs, 0, new UnsafeBuffer(new byte[0]), endPosition);
     }
 }

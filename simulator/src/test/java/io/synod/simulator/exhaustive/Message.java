@@ -70,7 +70,8 @@ record Message(
             case PREPARE -> head + " fromSlot " + first;
             case PROMISE -> head + " chain " + Ballot.toString(part.chainBallot()) + " [" + part.chainFrom() + ", " +
                 part.acceptedThrough() + "] decided " + part.decidedThrough() + " headers " + part.count();
-            case ACCEPT, RE_ACCEPT -> head + " chainFrom " + first + " fence " + second + " decided " + third + " " +
+            case ACCEPT, RE_ACCEPT -> head + " chainFrom " + first + " recoveryEnd " + second + " decided " + third +
+                " " +
                 entry;
             case ACCEPTED -> head + " through " + first;
             case GAP -> head + " expects " + first;

@@ -98,12 +98,12 @@ final class Recorder implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         checker.usesBallot(ballot);
-        return addEntry(Message.Kind.ACCEPT, to, ballot, chainFrom, fence, decidedThrough, entry);
+        return addEntry(Message.Kind.ACCEPT, to, ballot, chainFrom, recoveryEnd, decidedThrough, entry);
     }
 
     @Override
@@ -111,12 +111,12 @@ final class Recorder implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         checker.usesBallot(ballot);
-        return addEntry(Message.Kind.RE_ACCEPT, to, ballot, chainFrom, fence, decidedThrough, entry);
+        return addEntry(Message.Kind.RE_ACCEPT, to, ballot, chainFrom, recoveryEnd, decidedThrough, entry);
     }
 
     @Override

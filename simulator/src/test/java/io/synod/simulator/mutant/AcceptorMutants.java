@@ -46,12 +46,13 @@ final class AcceptorMutants
 
         // The chain.
         Mutant.of("Recovered slots are adopted one by one", "4.3 NoAtomic; history 16", "role/Acceptor.java",
-            "if (slot >= fence)",
+            "if (slot >= recoveryEnd)",
             "if (slot > Slot.NONE)"),
-        Mutant.of("Entries above the fence are dropped even if they are known decided", "4.3 DropAll; history 17",
+        Mutant.of("Entries above the recovery end are dropped even if they are known decided",
+        "4.3 DropAll; history 17",
             "role/Acceptor.java",
-            "journal.dropAbove(fence, staged.ballot());",
-            "journal.dropAbove(fence, Long.MAX_VALUE);"),
+            "journal.dropAbove(recoveryEnd, staged.ballot());",
+            "journal.dropAbove(recoveryEnd, Long.MAX_VALUE);"),
         Mutant.of("Recovered slots are staged with a gap", "4.2; history 39", "role/StagedChain.java",
             "if (newBallot != ballot || slot != through + 1)",
             "if (newBallot != ballot)"),

@@ -62,17 +62,17 @@ final class CampaignMutants
             "final long voters = group.membership().members();")
             .and("if (group.isVoter(memberId) && acceptedThrough", "if (acceptedThrough"),
 
-        // The fence and the values.
-        Mutant.of("What lies above the fence is recovered too", "3.3 NoVoid; history 19", "role/Campaign.java",
+        // The recovery end and the values.
+        Mutant.of("What lies above the recovery end is recovered too", "3.3 NoVoid; history 19", "role/Campaign.java",
             "return Math.max(sourceThrough, decidedThrough);",
             "long top = Math.max(sourceThrough, decidedThrough); " +
                 "while (recovered.isReported(top + 1)) { top++; } return top;"),
-        Mutant.of("The source is the longest log, whatever its ballot", "3.3 FenceLow; history 9",
+        Mutant.of("The source is the longest log, whatever its ballot", "3.3 RecoveryEndLow; history 9",
             "role/Campaign.java",
             "if (chainBallots[id] > sourceBallot ||" +
                 "\n                chainBallots[id] == sourceBallot && acceptedThroughs[id] > sourceThrough)",
             "if (acceptedThroughs[id] > sourceThrough)"),
-        Mutant.of("The source is any log of the greatest ballot, not the longest", "3.3 FenceLow; history 9",
+        Mutant.of("The source is any log of the greatest ballot, not the longest", "3.3 RecoveryEndLow; history 9",
             "role/Campaign.java",
             "if (chainBallots[id] > sourceBallot ||" +
                 "\n                chainBallots[id] == sourceBallot && acceptedThroughs[id] > sourceThrough)",
@@ -105,7 +105,7 @@ final class CampaignMutants
             "                return workCount + fetch();\n",
             "                fetch();\n                break;\n")
             .and(
-                "Stage.RECOVERING && campaign.nextSlot() > campaign.fence();\n",
+                "Stage.RECOVERING && campaign.nextSlot() > campaign.recoveryEnd();\n",
                 "Stage.RECOVERING;\n"),
 
         // The end of a ballot.

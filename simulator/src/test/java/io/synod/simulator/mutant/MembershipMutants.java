@@ -16,7 +16,7 @@ final class MembershipMutants
             "return proposer.membershipSlot() > log.decidedThrough();",
             "return proposer.membershipSlot() < 0;"),
         Mutant.of("A candidate goes on behind a membership that it finds", "11 FoundIsDecided", "role/Campaign.java",
-            "        certainThrough = recovered.firstMembership(fence - 1);\n",
+            "        certainThrough = recovered.firstMembership(recoveryEnd - 1);\n",
             ""),
         Mutant.of("Quorums of two memberships need not meet", "11 Meet; I8", "replica/MembershipRules.java",
             "if (!group.membership().meets(next))",

@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 /**
  * All the mistakes that the simulator must find.
  * <p>
- * Not here, because nothing that it can do tells them from the unchanged core: a fence that is not lifted to what the
- * candidate knows decided (the source reaches that far by induction, as long as logs are not cut off); void entries
- * that are kept (no later fence covers them at their ballot); the restarted member that vouches for filled slots with a
- * chain that was overtaken (nobody may ask it to); timeouts that only take longer; a damaged slot that is no hole (it
- * is filled in all the same, later).
- * Nor, of clients: a frame that is dropped for want of room instead of being given again, and a leader of an older
- * ballot that is followed (both are made good by what is sent again; {@code ClientCoreTest}).
+ * Not here, because nothing that it can do tells them from the unchanged core: a recovery end that is not lifted to
+ * what the candidate knows decided (the source reaches that far by induction, as long as logs are not cut off); void
+ * entries that are kept (no later recovery end covers them at their ballot); the restarted member that vouches for
+ * filled slots with a chain that was overtaken (nobody may ask it to); timeouts that only take longer; a damaged slot
+ * that is no hole (it is filled in all the same, later). Nor, of clients: a frame that is dropped for want of room
+ * instead of being given again, and a leader of an older ballot that is followed (both are made good by what is sent
+ * again; {@code ClientCoreTest}).
  * <p>
  * Not here, because chance needs more than 2,000 seeds: a late promise of another ballot that is just the one missing
  * (about 3,000), values of half a promise ({@code PartialPromiseTest}), a filled entry that keeps its lower ballot

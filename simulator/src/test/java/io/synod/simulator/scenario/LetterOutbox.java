@@ -62,14 +62,14 @@ final class LetterOutbox implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         vouching.usesBallot(ballot);
         final Entry copy = Copies.of(entry);
-        return post(to, "accept", accept(ballot, chainFrom, fence, decidedThrough, entry) + Names.ofValue(entry),
-            inbox -> inbox.onAccept(from, ballot, chainFrom, fence, decidedThrough, Copies.of(copy)));
+        return post(to, "accept", accept(ballot, chainFrom, recoveryEnd, decidedThrough, entry) + Names.ofValue(entry),
+            inbox -> inbox.onAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, Copies.of(copy)));
     }
 
     @Override
@@ -77,20 +77,21 @@ final class LetterOutbox implements Outbox
         final int to,
         final long ballot,
         final long chainFrom,
-        final long fence,
+        final long recoveryEnd,
         final long decidedThrough,
         final Entry entry)
     {
         vouching.usesBallot(ballot);
         final Entry copy = Copies.of(entry).noBody();
-        return post(to, "re-accept", accept(ballot, chainFrom, fence, decidedThrough, entry) + Names.ofValue(entry),
-            inbox -> inbox.onReAccept(from, ballot, chainFrom, fence, decidedThrough, Copies.of(copy)));
+        return post(to, "re-accept", accept(ballot, chainFrom, recoveryEnd, decidedThrough, entry) +
+            Names.ofValue(entry),
+            inbox -> inbox.onReAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, Copies.of(copy)));
     }
 
     private static String accept(
-        final long ballot, final long chainFrom, final long fence, final long decidedThrough, final Entry entry)
+        final long ballot, final long chainFrom, final long recoveryEnd, final long decidedThrough, final Entry entry)
     {
-        return Names.ofBallot(ballot) + " slot=" + entry.slot() + " from=" + chainFrom + " fence=" + fence +
+        return Names.ofBallot(ballot) + " slot=" + entry.slot() + " from=" + chainFrom + " recoveryEnd=" + recoveryEnd +
             " decided=" + decidedThrough + " ";
     }
 

@@ -43,8 +43,8 @@ final class ScenarioMutantTest
     {
         return Stream.of(
             Broken.of("NoAtomic", "recovered-slots-are-adopted-at-once", "!! I5",
-                Patch.of("role/Acceptor.java", "if (slot >= fence)", "if (slot > 0)")),
-            Broken.of("NoVoid", "what-lies-above-the-fence-is-void", "each request is in the log once",
+                Patch.of("role/Acceptor.java", "if (slot >= recoveryEnd)", "if (slot > 0)")),
+            Broken.of("NoVoid", "what-lies-above-the-recovery-end-is-void", "each request is in the log once",
                 Patch.of("role/Campaign.java", "return Math.max(sourceThrough, decidedThrough);",
                     "long top = Math.max(sourceThrough, decidedThrough); while (recovered.isReported(top + 1))" +
                         " { top++; } return top;")),
@@ -52,7 +52,7 @@ final class ScenarioMutantTest
                 Patch.of("replica/PeerInputs.java", "memberRole.isLeader() && ballot == leader.ballot()",
                     "memberRole.isLeader()")),
             Broken.of("FromHigh", "a-stream-begins-where-its-leader-has-decided",
-                "each slot up to the fence is reported by someone",
+                "each slot up to the recovery end is reported by someone",
                 Patch.of("role/PeerCursor.java", "chainFrom : pipeline.decidedThrough() + 1;",
                     "chainFrom : pipeline.proposedThrough();")),
             Broken.of("FromFalls", "chain-from-never-falls-at-one-ballot", "a decided slot is held here",
@@ -71,8 +71,8 @@ final class ScenarioMutantTest
                 Patch.of("role/Learner.java", "decidedThrough + 1 < acceptor.chainFrom())",
                     "decidedThrough + 1 < acceptor.chainFrom() && !journal.read(decidedThrough + 1, scratch))")),
             Broken.of("DropAll", "adoption-drops-nothing-that-is-decided", "a decided slot is held here",
-                Patch.of("role/Acceptor.java", "journal.dropAbove(fence, staged.ballot());",
-                    "journal.dropAbove(fence, Long.MAX_VALUE);")),
+                Patch.of("role/Acceptor.java", "journal.dropAbove(recoveryEnd, staged.ballot());",
+                    "journal.dropAbove(recoveryEnd, Long.MAX_VALUE);")),
             Broken.of("CatchUpKeepsPromise", "what-is-copied-as-decided-is-a-promise", "!! Agreement",
                 Patch.of("role/Acceptor.java",
                     "promisedBallot = Math.max(promisedBallot, ballot);\n        journal.place(slot);",
@@ -131,10 +131,10 @@ final class ScenarioMutantTest
                 Patch.of("replica/PeerInputs.java",
                     "memberRole.onHigherBallot(ballot);\n            follower.onPrepare",
                     "follower.onPrepare")),
-            Broken.of("9", "what-lies-above-the-fence-is-void", "!! ",
+            Broken.of("9", "what-lies-above-the-recovery-end-is-void", "!! ",
                 Patch.of("role/Campaign.java", "chainBallots[id] > sourceBallot ||\n", "false ||\n")
                     .and("chainBallots[id] == sourceBallot && acceptedThroughs", "acceptedThroughs")),
-            Broken.of("11", "who-has-a-hole-may-lead", "each slot up to the fence is reported",
+            Broken.of("11", "who-has-a-hole-may-lead", "each slot up to the recovery end is reported",
                 Patch.of("role/PromiseStream.java", "Math.max(nextSlot, journal.firstSlotKept());",
                     "Math.max(nextSlot, acceptor.chainFrom());")),
             Broken.of("15", "a-restart-decides-nothing", "!! I9",
@@ -180,9 +180,9 @@ final class ScenarioMutantTest
     }
 
     @Test
-    void theFenceIsNotBelowWhatTheCandidateKnowsDecided()
+    void theRecoveryEndIsNotBelowWhatTheCandidateKnowsDecided()
     {
-        holdsButFor("FenceLow", "fence 2", "fence 1",
+        holdsButFor("RecoveryEndLow", "recoveryEnd 2", "recoveryEnd 1",
             Patch.of("role/Campaign.java", "return Math.max(sourceThrough, decidedThrough);",
                 "return sourceThrough;"));
     }

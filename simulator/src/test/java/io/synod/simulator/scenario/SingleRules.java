@@ -40,7 +40,7 @@ final class SingleRules
         return switch (story)
         {
             case "TruncIgnored" -> belowTruncation();
-            case "FenceLow" -> fenceOfALaggingSource();
+            case "RecoveryEndLow" -> recoveryEndOfALaggingSource();
             case "OldIdentity" -> frameOfAnOldIncarnation();
             case "quorums" -> quorumsThatDoNotMeet();
             default -> throw new IllegalArgumentException(story);
@@ -63,14 +63,14 @@ final class SingleRules
     }
 
     /** The candidate knows slots 1 and 2 decided; the best chain among the promises ends at 1. */
-    private static String fenceOfALaggingSource()
+    private static String recoveryEndOfALaggingSource()
     {
         final Campaign campaign = new Campaign(new Group(Membership.ofVoters(3)), 8);
         campaign.start(B3, 3, 0);
         campaign.onPromise(0, new PromisePart().summary(Ballot.NONE, 3, 2, 2, 1).range(3, 3, true), 0);
         campaign.onPromise(1, new PromisePart().summary(B1, 1, 1, 0, 1).range(3, 3, true), 0);
         campaign.recover();
-        return "fence " + campaign.fence();
+        return "recoveryEnd " + campaign.recoveryEnd();
     }
 
     /** b's directory was lost and formatted anew: what its old self sent, or sends again, is not its word. */

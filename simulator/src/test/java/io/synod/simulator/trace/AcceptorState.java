@@ -112,14 +112,14 @@ final class AcceptorState
         else
         {
             stage(record);
-            if (slot < record.fence())
+            if (slot < record.recoveryEnd())
             {
                 return slot + 1;
             }
-            adopt(record.fence());
+            adopt(record.recoveryEnd());
             first = chain.from();
         }
-        vouched = slot >= record.fence() ? slot : vouched;
+        vouched = slot >= record.recoveryEnd() ? slot : vouched;
         return first;
     }
 
@@ -134,11 +134,11 @@ final class AcceptorState
         staged = new Span(record.ballot(), isNext ? staged.from() : record.from(), record.slot());
     }
 
-    /** What is staged becomes the chain, and older entries above the fence go. */
-    private void adopt(final long fence)
+    /** What is staged becomes the chain, and older entries above the recovery end go. */
+    private void adopt(final long recoveryEnd)
     {
         final long ballot = staged.ballot();
-        log.tailMap(fence, false).values().removeIf(held -> held.ballot() < ballot);
+        log.tailMap(recoveryEnd, false).values().removeIf(held -> held.ballot() < ballot);
         log.putAll(stagedLog);
         stagedLog.clear();
         chain = staged;

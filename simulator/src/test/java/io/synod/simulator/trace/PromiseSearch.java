@@ -6,16 +6,16 @@ import java.util.List;
 
 /**
  * The trace does not tell which promises a candidate counted. This looks for a phase-1 quorum among those that were
- * sent from which the model's {@code Lead} comes to the same fence and the same values.
+ * sent from which the model's {@code Lead} comes to the same recovery end and the same values.
  */
 final class PromiseSearch
 {
     private static final int FEW = 0;
-    private static final int OTHER_FENCE = 1;
+    private static final int OTHER_RECOVERY_END = 1;
     private static final int OTHER_VALUE = 2;
 
     private final long from;
-    private final long fence;
+    private final long recoveryEnd;
     private final List<Held> recovered;
     private final int quorum;
     private final List<List<Answer>> others;
@@ -35,14 +35,14 @@ final class PromiseSearch
      */
     PromiseSearch(
         final long from,
-        final long fence,
+        final long recoveryEnd,
         final List<Held> recovered,
         final int quorum,
         final Answer own,
         final List<List<Answer>> others)
     {
         this.from = from;
-        this.fence = fence;
+        this.recoveryEnd = recoveryEnd;
         this.recovered = recovered;
         this.quorum = quorum;
         this.others = others;
@@ -57,7 +57,8 @@ final class PromiseSearch
         }
         TraceDeviation.unless(reason != FEW, "Lead: a phase-1 quorum has promised", "promises", others.size() + 1, "q1",
             quorum);
-        TraceDeviation.unless(reason != OTHER_FENCE, "Lead: the fence is what the source has accepted", "fence", fence,
+        TraceDeviation.unless(reason != OTHER_RECOVERY_END, "Lead: the recovery end is what the source has accepted",
+            "recoveryEnd", recoveryEnd,
             "from the promises", found);
         TraceDeviation.unless(reason != OTHER_VALUE, "Lead: a recovered slot has the value of the highest ballot",
             "slot", differsAt, "stored", recovered.get((int)(differsAt - from)), "from the promises", found);
@@ -89,13 +90,13 @@ final class PromiseSearch
         {
             source = answer.chain().isAbove(source) ? answer.chain() : source;
         }
-        final long itsFence = Math.max(source.through(), from - 1);
-        if (itsFence != fence)
+        final long itsRecoveryEnd = Math.max(source.through(), from - 1);
+        if (itsRecoveryEnd != recoveryEnd)
         {
-            because(OTHER_FENCE, itsFence, 0);
+            because(OTHER_RECOVERY_END, itsRecoveryEnd, 0);
             return false;
         }
-        for (long slot = from; slot <= fence; slot++)
+        for (long slot = from; slot <= recoveryEnd; slot++)
         {
             final Held best = best(slot);
             if (best == null || !best.isSameValue(recovered.get((int)(slot - from))))

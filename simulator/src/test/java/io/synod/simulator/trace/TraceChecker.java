@@ -156,13 +156,13 @@ public final class TraceChecker implements Consumer<String>
         return hash;
     }
 
-    private void fix(final TracedMember member, final TracedBallot traced, final long from, final long fence)
+    private void fix(final TracedMember member, final TracedBallot traced, final long from, final long recoveryEnd)
     {
         if (!traced.isFixed())
         {
             state.learn(member, Math.max(member.decided(), from - 1), "Lead: firstUndecided is behind what is known");
         }
-        traced.fix(from, fence, traced.isFixed() ? traced.from() - 1 : member.decided());
+        traced.fix(from, recoveryEnd, traced.isFixed() ? traced.from() - 1 : member.decided());
     }
 
     private void lead(final TracedMember member, final TraceLine line)
@@ -181,7 +181,7 @@ public final class TraceChecker implements Consumer<String>
         final TracedBallot traced = state.traced(record.ballot(), "Propose: the ballot's owner has campaigned");
         TraceDeviation.unless(traced.isOwnedBy(member.id()) && record.held().origin() == record.ballot(),
             "Propose: the owner makes the value", "member", member, "ballot", traced, "value", record.held());
-        fix(member, traced, record.from(), record.fence());
+        fix(member, traced, record.from(), record.recoveryEnd());
         traced.lead();
         state.slots().checkProposed(record.slot(), record.held());
         traced.propose(record.slot(), record.held());
@@ -193,7 +193,7 @@ public final class TraceChecker implements Consumer<String>
         final TracedBallot traced = state.traced(record.ballot(), "Accept: the ballot's owner has campaigned");
         if (traced.isOwnedBy(member.id()) && !traced.hasLed() && traced.isActive())
         {
-            fix(member, traced, record.from(), record.fence());
+            fix(member, traced, record.from(), record.recoveryEnd());
             state.slots().checkProposed(record.slot(), record.held());
             traced.recover(record.slot(), record.held());
         }
@@ -214,8 +214,9 @@ public final class TraceChecker implements Consumer<String>
         TraceDeviation.unless(record.from() >= traced.from() && record.from() <= traced.decided() + 1,
             "Accept: a stream starts at firstUndecided or behind what is decided", "ballot", traced, "from",
             record.from(), "firstUndecided", traced.from(), "leader decided", traced.decided());
-        TraceDeviation.unless(record.fence() == traced.fence(), "Accept: the fence of the ballot", "ballot", traced,
-            "fence", record.fence(), "leader's", traced.fence());
+        TraceDeviation.unless(record.recoveryEnd() == traced.recoveryEnd(), "Accept: the recovery end of the ballot",
+            "ballot", traced,
+            "recoveryEnd", record.recoveryEnd(), "leader's", traced.recoveryEnd());
         TraceDeviation.unless(slot >= record.from() && slot <= traced.last(), "Accept: a slot of the ballot", "ballot",
             traced, "slot", slot, "from", record.from(), "last", traced.last());
         TraceDeviation.unless(traced.proposed(slot).equals(record.held()), "Accept: the value of the ballot's leader",

@@ -3,9 +3,9 @@ package io.synod.simulator.trace;
 
 /**
  * A record of a member's journal, as its line describes it. An accept or fill stores {@code held}. For an accept, the
- * stream starts at {@code from}, and {@code fence} is the last recovered slot.
+ * stream starts at {@code from}, and {@code recoveryEnd} is the last recovered slot.
  */
-record TraceRecord(Type type, long ballot, long slot, Held held, long from, long fence)
+record TraceRecord(Type type, long ballot, long slot, Held held, long from, long recoveryEnd)
 {
     /** What a record does to the state of the acceptor. */
     enum Type

@@ -37,7 +37,7 @@ final class TracedBallot
     private boolean hasLed;
     private boolean isCutOff;
     private long from;
-    private long fence;
+    private long recoveryEnd;
     private long decided;
 
     /** A ballot whose owner campaigns, and promises itself {@code own}. */
@@ -93,8 +93,8 @@ final class TracedBallot
         sent.addAll(longer);
     }
 
-    /** The candidate starts to store what it recovered, or leads: source, fence and values are fixed. */
-    void fix(final long newFrom, final long newFence, final long ownerDecided)
+    /** The candidate starts to store what it recovered, or leads: source, recovery end and values are fixed. */
+    void fix(final long newFrom, final long newRecoveryEnd, final long ownerDecided)
     {
         if (!isFixed)
         {
@@ -104,11 +104,12 @@ final class TracedBallot
                 "ballot", this, "firstUndecided", newFrom, "decided", ownerDecided);
             isFixed = true;
             from = newFrom;
-            fence = newFence;
+            recoveryEnd = newRecoveryEnd;
             decided = ownerDecided;
         }
-        TraceDeviation.unless(newFrom == from && newFence == fence, "Lead: firstUndecided and fence stay", "ballot",
-            this, "firstUndecided", newFrom, "fence", newFence, "before", from + " " + fence);
+        TraceDeviation.unless(newFrom == from && newRecoveryEnd == recoveryEnd,
+            "Lead: firstUndecided and recoveryEnd stay", "ballot",
+            this, "firstUndecided", newFrom, "recoveryEnd", newRecoveryEnd, "before", from + " " + recoveryEnd);
     }
 
     boolean isFixed()
@@ -129,8 +130,8 @@ final class TracedBallot
 
     void recover(final long slot, final Held held)
     {
-        TraceDeviation.unless(slot == last() + 1 && slot <= fence, "Lead: recovered slots are stored in order",
-            "ballot", this, "slot", slot, "last", last(), "fence", fence);
+        TraceDeviation.unless(slot == last() + 1 && slot <= recoveryEnd, "Lead: recovered slots are stored in order",
+            "ballot", this, "slot", slot, "last", last(), "recoveryEnd", recoveryEnd);
         proposed.add(held);
     }
 
@@ -141,8 +142,9 @@ final class TracedBallot
             return;
         }
         TraceDeviation.unless(phase == Phase.CAMPAIGN || isCutOff, "Lead: the ballot has not ended", "ballot", this);
-        TraceDeviation.unless(last() == fence, "Lead: all recovered slots are stored", "ballot", this, "last", last(),
-            "fence", fence);
+        TraceDeviation.unless(last() == recoveryEnd, "Lead: all recovered slots are stored", "ballot", this, "last",
+            last(),
+            "recoveryEnd", recoveryEnd);
         final List<List<Answer>> others = new ArrayList<>();
         answers.forEach((member, sent) ->
         {
@@ -153,7 +155,7 @@ final class TracedBallot
                 others.add(whole);
             }
         });
-        new PromiseSearch(from, fence, proposed, phase1, own, others).check();
+        new PromiseSearch(from, recoveryEnd, proposed, phase1, own, others).check();
         answers.clear();
         hasLed = true;
         phase = phase == Phase.CAMPAIGN ? Phase.LEAD : phase;
@@ -182,9 +184,9 @@ final class TracedBallot
         return from;
     }
 
-    long fence()
+    long recoveryEnd()
     {
-        return fence;
+        return recoveryEnd;
     }
 
     long last()

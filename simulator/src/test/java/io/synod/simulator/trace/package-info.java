@@ -6,7 +6,7 @@
  * <pre>
  *   line --&gt; TraceLine --&gt; TraceChecker: is the action enabled? --&gt; TracedCluster
  *   TracedCluster --&gt; TracedMember --&gt; AcceptorState   in memory, and the same on disk
- *                 --&gt; TracedBallot --&gt; PromiseSearch   owner, promises, fence, proposals, votes
+ *                 --&gt; TracedBallot --&gt; PromiseSearch   owner, promises, recovery end, proposals, votes
  *                 --&gt; DecidedSlots                     what anyone took to be decided
  * </pre>
  *
