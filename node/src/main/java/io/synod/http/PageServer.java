@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

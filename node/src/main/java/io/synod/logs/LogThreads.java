@@ -17,7 +17,7 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.journal.DiskReserves;
 import io.synod.journal.WriteAhead;
 import io.synod.member.storage.SnapshotThreads;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.aeron.Sleeper;
 
 /** The threads that all named logs of a node share. The process runs the agents. */

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import org.agrona.LangUtil;
 
 import io.synod.member.storage.StuckCallDetector;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /** One replica's view of the node's thread for background work. It reports the tasks that throw or do not return. */
 final class ReplicaExecutor extends AbstractExecutorService implements ScheduledExecutorService

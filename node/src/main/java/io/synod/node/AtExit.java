@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Closes resources in order when the JVM exits: on SIGTERM or Ctrl-C, on {@link System#exit}, or when the last

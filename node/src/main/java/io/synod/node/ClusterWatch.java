@@ -12,7 +12,7 @@ import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.http.ClusterView;
 import io.synod.node.ClusterAdmin.Answer;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.keys.KeyFile;
 
 /**

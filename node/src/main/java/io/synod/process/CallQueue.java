@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import org.agrona.ErrorHandler;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Calls application code sequentially, on a daemon thread that exists only while there are calls. A blocking call

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Copies memory to a file ten times a second, with write calls on a dedicated thread. With a mapped file, the first

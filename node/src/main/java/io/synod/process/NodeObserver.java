@@ -13,7 +13,7 @@ import org.agrona.ErrorHandler;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * A thread that reads a member's metrics fifty times a second, and reports changes to listeners and the log. It adds no

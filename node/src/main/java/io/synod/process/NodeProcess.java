@@ -54,7 +54,7 @@ import io.synod.member.storage.SnapshotThreads;
 import io.synod.protocol.MemberSet;
 import io.synod.runtime.FaultStop;
 import io.synod.server.LogScope;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;

@@ -8,7 +8,7 @@ import io.synod.StateLimit;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.Outcome;
 import io.synod.member.metrics.Alarms;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.client.AlarmKind;
 
 /** Submits the commands that a state machine's {@link StateLimit} requests, and publishes its alarm. */

@@ -29,7 +29,7 @@ import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.http.MetricsPage;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.client.LogNote;
 
 import static io.synod.node.HostedLogs.resultOf;

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 import io.synod.annotation.Internal;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /** Runs consecutive seeds on several threads, one thread per run, until a count or a deadline is reached. */
 @Internal

@@ -23,8 +23,8 @@ import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
 
 import io.synod.processes.FreePorts;
+import io.synod.support.Daemon;
 import io.synod.testkit.LoopbackPorts;
-import io.synod.transport.aeron.Daemon;
 
 /**
  * Runs a member and the common commands once, in this process. The {@code synod} script has the JVM archive the classes

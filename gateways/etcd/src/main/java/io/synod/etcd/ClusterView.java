@@ -13,7 +13,7 @@ import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberStatus;

@@ -24,7 +24,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Hashes and verifies passwords. That is deliberately slow, so it runs on one separate thread, where a flood of

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /** Runs a gateway's periodic tasks on one thread. */
 final class RepeatedTasks implements AutoCloseable

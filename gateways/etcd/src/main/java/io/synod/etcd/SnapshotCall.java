@@ -14,7 +14,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.synod.OrderedLog;
 import io.synod.etcd.snapshot.SnapshotFile;
 import io.synod.store.Store;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /** Streams a snapshot to a client. Runs on a dedicated thread, because it blocks on the store, disk and client. */
 record SnapshotCall(

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;

@@ -11,7 +11,7 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.runtime.FaultStop;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.aeron.NapIdleStrategy;
 
 /** Runs an agent on a dedicated thread. There is one thread at a time; the next is started after a fault. */

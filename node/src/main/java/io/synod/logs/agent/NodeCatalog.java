@@ -20,7 +20,7 @@ import io.synod.logs.ReplicaManager;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /** Starts the named logs of a node, and runs its {@link CatalogAgent} on a thread. */
 public final class NodeCatalog implements AutoCloseable

@@ -36,7 +36,7 @@ import io.synod.logs.LogPlan;
 import io.synod.logs.NamedConfig;
 import io.synod.member.config.MemberConfig;
 import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Writes the directories of founders whose log starts from a backup ({@link ImportSource}), one at a time, on a thread

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import io.synod.retention.SnapshotThrottle;
 import io.synod.retention.SnapshotWork;
 import io.synod.runtime.FlightEvents;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Writes or checks the snapshots of several logs, a few at a time. Each job has a new thread, so that an interrupt

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 
 import io.synod.backup.BackupOutput;
+import io.synod.support.Daemon;
 import io.synod.tools.cli.TimeOption;
-import io.synod.transport.aeron.Daemon;
 
 /**
  * A backup written to a pipe, whose reader may be slow. A separate thread writes, because the member would drop a

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /**
  * Reads lines as bytes on a dedicated thread, because the thread that polls an appender must not wait for a slow pipe.

@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
+import io.synod.support.Daemon;
 import io.synod.tools.cli.GatewayOptions;
 import io.synod.tools.cli.ServiceCommand;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.ToolCommand;
-import io.synod.transport.aeron.Daemon;
 
 import static io.synod.tools.cluster.GatewayFlags.with;
 

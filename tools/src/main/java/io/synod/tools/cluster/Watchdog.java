@@ -4,8 +4,8 @@ package io.synod.tools.cluster;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.synod.support.Daemon;
 import io.synod.tools.cli.Exit;
-import io.synod.transport.aeron.Daemon;
 
 /**
  * Halts the process if it is still alive some time after a fault has stopped its member, because closing may hang or

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 
 /** Prints lines on a dedicated thread, because the thread that polls an appender must not wait for a slow reader. */
 final class LinePrinter implements AutoCloseable

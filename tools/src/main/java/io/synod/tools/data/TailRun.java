@@ -19,9 +19,9 @@ import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.support.Daemon;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
-import io.synod.transport.aeron.Daemon;
 
 /**
  * Prints the commands of a log, up to an end or indefinitely. Stops when {@code out} reports that its reader is gone.

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 
 import io.synod.NamedLogs;
+import io.synod.support.Daemon;
 import io.synod.tools.cli.LogsTool;
 import io.synod.topics.Topics;
-import io.synod.transport.aeron.Daemon;
 
 /** The base of the commands for topics and consumer groups. */
 @Command(footer = {

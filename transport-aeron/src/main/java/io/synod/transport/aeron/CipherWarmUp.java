@@ -6,6 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import org.agrona.ErrorHandler;
 
+import io.synod.support.Daemon;
 import io.synod.transport.keys.SessionPair;
 
 /**

@@ -26,6 +26,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
+import io.synod.support.Daemon;
+
 /** Configures Aeron's media driver and client. Every Aeron option that Synod sets is here, with its reason. */
 final class DriverContexts
 {

@@ -14,6 +14,8 @@ import io.aeron.CncFileDescriptor;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
+import io.synod.support.Daemon;
+
 /**
  * Recreates a media driver's directory if another program removes it. At a user's last logout, systemd removes all
  * their files in {@code /dev/shm}, even if their processes are still running (RemoveIPC in {@code logind.conf}). It

@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.protocol.ConfigException;
+import io.synod.support.Daemon;
 
 /**
  * Resolves host names asynchronously. A lookup may take ten seconds, so each runs on a separate thread, and only

@@ -17,6 +17,8 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 
+import io.synod.support.Daemon;
+
 /**
  * Lets Aeron map the files of new streams on application threads, which may be interrupted at any time. Java closes a
  * file channel on an interrupt, and Aeron would lose the stream, whoever it is for. So the mapping is repeated on a

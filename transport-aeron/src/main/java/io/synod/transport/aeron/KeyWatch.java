@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.agrona.ErrorHandler;
 
 import io.synod.protocol.ConfigException;
+import io.synod.support.Daemon;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 

@@ -28,7 +28,7 @@ import io.synod.kafka.protocol.Access;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.protocol.Session;
-import io.synod.transport.aeron.Daemon;
+import io.synod.support.Daemon;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.SaslLogin;

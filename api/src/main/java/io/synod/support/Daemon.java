@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.support;
+
+import java.util.concurrent.ThreadFactory;
+
+/** Creates daemon threads with a given name, and waits for threads to end. */
+public record Daemon(String name) implements ThreadFactory
+{
+    @Override
+    public Thread newThread(final Runnable task)
+    {
+        final Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Starts a daemon thread and returns it. */
+    public static Thread start(final String name, final Runnable task)
+    {
+        final Thread thread = new Daemon(name).newThread(task);
+        thread.start();
+        return thread;
+    }
+
+    /** Waits until the thread has ended, even if the caller is interrupted. The interrupt stays set. */
+    public static void joinUninterruptibly(final Thread thread)
+    {
+        boolean isInterrupted = false;
+        while (thread.isAlive())
+        {
+            try
+            {
+                thread.join();
+            }
+            catch (final InterruptedException ex)
+            {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** As {@link Thread#join(long)}, but an interrupt only ends the wait, and stays set. */
+    public static void join(final Thread thread, final long timeoutMs)
+    {
+        try
+        {
+            thread.join(timeoutMs);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
