@@ -68,7 +68,8 @@ public final class EmbeddedKafka implements AutoCloseable
     {
         final KafkaGatewayConfig config = options.apply(KafkaGatewayConfig.at(ANY_PORT));
         final EmbeddedKafka kafka = new EmbeddedKafka();
-        // Loading these takes about as long as starting the member. A failure shows again when the gateway starts.
+        // Loads Kafka's and Netty's classes while the member starts, which takes about as long. If that fails, it fails
+        // again when the gateway starts.
         final Future<?> unused =
             CompletableFuture.supplyAsync(() -> List.of(ApiKeys.values().length, ConnectionThreads.channelType()));
         boolean isReady = false;
@@ -104,7 +105,7 @@ public final class EmbeddedKafka implements AutoCloseable
         }
     }
 
-    /** Another process may take the port between the search and the start. */
+    /** Starts the member on a free port, and retries if another process binds that port first. */
     private static SynodNode startNode(final Path directory) throws IOException
     {
         for (int attempt = 1; ; attempt++)

@@ -37,8 +37,8 @@ import io.synod.topics.Topics;
 import io.synod.transport.keys.Keys;
 
 /**
- * Serves Kafka clients from a member that runs with {@code namedLogs=true}. To them it is the broker with the member's
- * id, and the gateways of the other members are the other brokers.
+ * Serves Kafka clients from a member that runs with {@code namedLogs=true}. Clients see it as the broker with the
+ * member's id, and the gateways of the other members are the other brokers.
  * <pre>{@code
  * KafkaGateway gateway = KafkaGateway.start(node, KafkaGatewayConfig.at(new InetSocketAddress("127.0.0.1", 9092)));
  * }</pre>
@@ -95,7 +95,7 @@ public final class KafkaGateway implements AutoCloseable
      * Starts a gateway. It does not wait for the cluster: clients that connect early wait instead.
      *
      * @throws IOException     if the address cannot be bound.
-     * @throws ConfigException if the member does not host named logs, or the TLS files cannot be used.
+     * @throws ConfigException if the member runs without named logs, or the TLS files cannot be used.
      */
     public static KafkaGateway start(final SynodNode node, final KafkaGatewayConfig config) throws IOException
     {

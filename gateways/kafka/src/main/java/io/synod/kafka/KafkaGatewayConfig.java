@@ -149,7 +149,7 @@ public final class KafkaGatewayConfig
         return Optional.ofNullable(tls);
     }
 
-    /** Null unless they were set. */
+    /** Null unless {@link #withAnonymousGrants} was called. */
     Grants anonymousGrants()
     {
         return anonymousGrants;

@@ -24,11 +24,14 @@ import io.synod.kafka.protocol.KafkaErrors;
  */
 record Outcome<I, V>(I item, V value, short errorCode, String message)
 {
-    /** For requests without a timeout, or with one that asks not to wait: a client could not use the topic yet. */
+    /**
+     * The timeout of requests that have none, or that ask not to wait. They wait anyway, because a client could not use
+     * the topic before it is complete.
+     */
     static final int DEFAULT_TIMEOUT_MS = 25_000;
 
     private static final int MAX_ITEMS = NamedLogs.MAX_LOGS;
-    /** Messages quote the client's text, and a string on the wire has less than 32 KiB. */
+    /** Longer messages are cut. They quote the client's text, and a string on the wire must be shorter than 32 KiB. */
     private static final int MAX_MESSAGE_LENGTH = 1000;
 
     /** Runs an action for each item. As in Kafka, items with the same key get one error, and the action is not run. */

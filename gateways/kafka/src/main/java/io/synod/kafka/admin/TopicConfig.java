@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * The topic configs that the gateway knows, with their types and the values that Kafka allows. {@link TopicConfigs}
- * decides which values the gateway can honor. Those that it does not mention have no effect.
+ * decides which values the gateway can honor. The configs that it does not mention have no effect.
  */
 enum TopicConfig
 {
@@ -57,15 +57,15 @@ enum TopicConfig
     final String key = name().toLowerCase(Locale.ROOT).replace('_', '.');
     final ConfigDef.Type type;
     final String defaultValue;
-    private final long least;
+    private final long minimum;
     /** Separated by commas; empty if any value of the type is allowed. */
     private final String choices;
 
-    TopicConfig(final ConfigDef.Type type, final long defaultValue, final long least)
+    TopicConfig(final ConfigDef.Type type, final long defaultValue, final long minimum)
     {
         this.type = type;
         this.defaultValue = Long.toString(defaultValue);
-        this.least = least;
+        this.minimum = minimum;
         choices = "";
     }
 
@@ -74,7 +74,7 @@ enum TopicConfig
         this.type = type;
         this.defaultValue = defaultValue;
         this.choices = String.join(",", choices);
-        least = 0;
+        minimum = 0;
     }
 
     /** Returns null if the name is unknown. */
@@ -110,9 +110,9 @@ enum TopicConfig
         {
             throw invalid(text, "is not of the type " + type.name().toLowerCase(Locale.ROOT));
         }
-        if (value instanceof Number number && number.doubleValue() < (double)least)
+        if (value instanceof Number number && number.doubleValue() < (double)minimum)
         {
-            throw invalid(text, "must be at least " + least);
+            throw invalid(text, "must be at least " + minimum);
         }
         final List<String> words =
             (value instanceof List<?> list ? list : List.of(value)).stream().map(Object::toString).distinct().toList();

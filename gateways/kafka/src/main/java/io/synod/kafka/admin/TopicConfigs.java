@@ -27,13 +27,16 @@ import static io.synod.kafka.admin.TopicConfig.RETENTION_MS;
 final class TopicConfigs
 {
     /**
-     * Kafka keeps at least {@code retention.bytes}, whereas a log at its cap has up to two segments less. This is also
-     * the smallest cap.
+     * Added to {@code retention.bytes} to get the log's maximum size. Kafka keeps at least {@code retention.bytes},
+     * whereas a log at its maximum may have two segments less. No log has a smaller maximum.
      */
     private static final long CAP_MARGIN = 16L << 20;
-    /** Leaves room for the properties that a topic gets when it is created and when it grows. */
+    /** Below the real limit, because a topic gets further properties when it is created and when it grows. */
     private static final int MAX_OPTIONS_LENGTH = LogOptions.MAX_TEXT_LENGTH - 200;
-    /** Applications repeat Kafka's defaults for {@code max.message.bytes}, which are within 5 % of ours. */
+    /**
+     * {@code max.message.bytes} may differ from our limit by a twentieth. Applications set it to Kafka's defaults,
+     * which are that close.
+     */
     private static final int SIZE_TOLERANCE_PARTS = 20;
     private static final long MAX_AGE_MS = Duration.ofNanos(Long.MAX_VALUE).toMillis();
 
@@ -80,7 +83,7 @@ final class TopicConfigs
         }
     }
 
-    /** Without an age, a minimum size is what Kafka means by {@code retention.bytes}. */
+    /** Translates a log's retention into Kafka's terms. A minimum size without an age is {@code retention.bytes}. */
     private static Retention retentionOf(final LogOptions options)
     {
         final Optional<Duration> age = options.retentionAge();
@@ -178,7 +181,10 @@ final class TopicConfigs
         values.remove(config);
     }
 
-    /** Returns the topic's options with these configs. A retention that Kafka cannot express stays, unless changed. */
+    /**
+     * Returns the topic's options with these configs. The retention options are replaced only if a client has changed
+     * the retention, because Kafka's configs cannot express all of them.
+     */
     LogOptions toOptions()
     {
         final Retention wanted = retention();

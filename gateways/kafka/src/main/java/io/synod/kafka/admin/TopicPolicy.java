@@ -2,7 +2,7 @@
 package io.synod.kafka.admin;
 
 /**
- * What the gateway's options say about topics.
+ * The gateway's options for topics.
  *
  * @param partitions       for a topic that is created without a number.
  * @param createsTopics    whether a Metadata request creates a missing topic.

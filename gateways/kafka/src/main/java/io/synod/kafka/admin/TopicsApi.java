@@ -95,7 +95,7 @@ public final class TopicsApi
         {
             if (first.isPresent())
             {
-                // This also completes a creation that was interrupted, which the client now repeats.
+                // The client may be repeating a creation that was interrupted. The lookup completes that creation.
                 return cache.lookUp(name).handle((found, ex) -> alreadyExists(topic));
             }
             final LogOptions options = optionsOf(topic);

@@ -24,10 +24,11 @@ import io.synod.store.Op;
 import io.synod.store.ReadResult;
 import io.synod.store.Store;
 import io.synod.store.Watch;
+import io.synod.support.Daemon;
 
 /**
  * Registers this gateway in the shared store under a lease, and follows the registrations of the others. Its thread
- * repeats both after any failure, and keeps the last known list meanwhile.
+ * registers and subscribes again after any failure, and keeps the last known list meanwhile.
  */
 public final class Brokers implements AutoCloseable
 {
@@ -39,7 +40,7 @@ public final class Brokers implements AutoCloseable
 
     private final NamedLogs logs;
     private final Broker self;
-    private final Thread thread = new Thread(this::run, "synod-kafka-brokers");
+    private final Thread thread = new Daemon("synod-kafka-brokers").newThread(this::run);
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private volatile GatewayStore store;
     private volatile NavigableMap<Integer, Broker> brokers;
@@ -49,7 +50,6 @@ public final class Brokers implements AutoCloseable
         this.logs = logs;
         this.self = self;
         brokers = new TreeMap<>(Map.of(self.id(), self));
-        thread.setDaemon(true);
     }
 
     public void start()
@@ -135,7 +135,7 @@ public final class Brokers implements AutoCloseable
         return problem;
     }
 
-    /** Returns when the registration has ended. */
+    /** Registers this gateway and watches the others. Blocks until the lease or the watch is lost. */
     private void register(final Store shared) throws InterruptedException, ExecutionException
     {
         try (HeldLease lease = shared.newLease(LEASE_TTL).get())
@@ -172,13 +172,6 @@ public final class Brokers implements AutoCloseable
     public void close()
     {
         thread.interrupt();
-        try
-        {
-            thread.join(CLOSE_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.join(thread, CLOSE_MS);
     }
 }

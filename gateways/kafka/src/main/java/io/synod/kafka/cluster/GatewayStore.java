@@ -21,7 +21,7 @@ import io.synod.store.StoreKind;
 import io.synod.store.Txn;
 
 /**
- * The store that all gateways of a cluster share. An instance belongs to one life of its log: after a drop or a
+ * The store that all gateways of a cluster share. An instance is valid until its log is replaced: after a drop or a
  * restore, {@link Brokers} opens another.
  *
  * @param info      the log, as it was when the store was opened.
@@ -32,7 +32,7 @@ public record GatewayStore(LogInfo info, OrderedLog log, Store store, Uuid clust
     public static final String LOG_NAME = "kafka-gateway";
 
     private static final String CLUSTER_ID = "cluster-id";
-    /** Only the watches of running gateways read old versions. */
+    /** The size of the store's history. It is small, because only the gateways' watches read old versions. */
     private static final long HISTORY_BYTES = 1 << 20;
 
     /** Creates the log unless it exists. Waits for as long as the cluster has no leader. */

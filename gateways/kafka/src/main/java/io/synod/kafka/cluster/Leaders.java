@@ -14,8 +14,8 @@ import io.synod.logs.LocalReplica;
 import io.synod.node.SynodNode;
 
 /**
- * Decides which broker serves a log: that of its leader, or else the first replica that has a gateway, or else one
- * that the log's id selects. Gateways may disagree for a moment, so nothing is safe because of this choice alone.
+ * Decides which broker serves a log: the gateway on the log's leader, or else the first replica that has a gateway, or
+ * else a gateway chosen by the log's id. Gateways may briefly disagree, so correctness must not depend on this choice.
  */
 public final class Leaders
 {

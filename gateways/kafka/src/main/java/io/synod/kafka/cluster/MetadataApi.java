@@ -107,7 +107,7 @@ public final class MetadataApi
             .exceptionally(ex -> new MetadataResponseTopic().setName(name).setErrorCode(errorOf(ex).code()))).toList());
     }
 
-    /** Clients ask again after this code, but some give up at the other transient ones. */
+    /** Maps transient errors to {@code LEADER_NOT_AVAILABLE}, the only one after which all clients retry. */
     private static Errors errorOf(final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);
@@ -154,7 +154,7 @@ public final class MetadataApi
             .mapToObj(index -> describe(index, topic.partitions().get(index), ids.get(index))).toList()));
     }
 
-    /** Clients expect every replica that is in sync to be a broker, so those are the replicas with a gateway. */
+    /** Lists the replicas that have a gateway as in sync, because clients expect each such replica to be a broker. */
     private MetadataResponsePartition describe(final int index, final LogInfo log, final int broker)
     {
         final Map<Boolean, List<Integer>> byGateway =

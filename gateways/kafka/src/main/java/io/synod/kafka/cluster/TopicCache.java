@@ -26,7 +26,10 @@ import io.synod.topics.format.TopicParts;
  */
 public final class TopicCache
 {
-    /** While the catalog elects a leader, clients need the partitions' new leaders more than a current listing. */
+    /**
+     * How long {@link #refresh} waits for the catalog. During a failover, clients need the partitions' new leaders more
+     * urgently than a current list of partitions.
+     */
     private static final long FALLBACK_MS = 200;
     private static final long LOOKUP_SECONDS = 10;
 
@@ -95,7 +98,7 @@ public final class TopicCache
         return topic;
     }
 
-    /** Shares a lookup that is under way, because one request may name all partitions of a topic. */
+    /** Shares a lookup that is in flight, because one request may name all partitions of a topic. */
     private CompletableFuture<KafkaTopic> lookUpOnce(final String name)
     {
         final CompletableFuture<KafkaTopic> lookup = new CompletableFuture<>();
@@ -144,7 +147,10 @@ public final class TopicCache
         }).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** The node keeps returning a dropped log under its name until a request to that log has failed. */
+    /**
+     * Opens the log. If the node returns a dropped log of the same name, this sends it a request, whose failure removes
+     * it from the node's cache.
+     */
     private CompletableFuture<OrderedLog> openLog(final LogInfo info)
     {
         return logs.logAsync(info.name()).thenCompose(log -> log.logId() >= info.id() ?

@@ -12,7 +12,10 @@ import java.util.function.Supplier;
 /** The state, the request handlers and the timers of one {@link Term}. */
 final class ActiveCoordinator
 {
-    /** The announcements outlast their term, so that no native consumer gets in before the next term renews them. */
+    /**
+     * How long the {@link Announcements} remain after the term ends, so that no native consumer joins a group before
+     * the next term renews them.
+     */
     private static final long HANDOVER_SECONDS = 5;
 
     final Term term;
@@ -29,9 +32,9 @@ final class ActiveCoordinator
     private final Announcements announcements;
     private final List<Future<?>> timers = new ArrayList<>();
 
-    ActiveCoordinator(final CoordinatorHost host, final GroupLimits limits)
+    ActiveCoordinator(final CoordinatorContext context, final GroupLimits limits)
     {
-        term = new Term(host);
+        term = new Term(context);
         table = new GroupTable(term, limits);
         stores = new TopicStores(term);
         announcements = new Announcements(term, stores);
@@ -67,10 +70,10 @@ final class ActiveCoordinator
         });
     }
 
-    /** A task that throws may have left a group half changed, so it ends the term. */
+    /** Runs a task periodically. An exception ends the term, because the task may have left a group half changed. */
     private void repeat(final Duration interval, final Runnable task)
     {
-        timers.add(term.host.executor().scheduleWithFixedDelay(() ->
+        timers.add(term.context.executor().scheduleWithFixedDelay(() ->
         {
             if (!term.isOver())
             {
@@ -83,6 +86,6 @@ final class ActiveCoordinator
     {
         term.end();
         timers.forEach(timer -> timer.cancel(false));
-        final Future<?> unused = term.host.executor().schedule(stores::close, HANDOVER_SECONDS, TimeUnit.SECONDS);
+        final Future<?> unused = term.context.executor().schedule(stores::close, HANDOVER_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -25,12 +25,13 @@ import io.synod.topics.format.KafkaMembers;
 
 /**
  * Keeps the {@link KafkaMembers} of each group in the stores of the topics that it consumes. Synod's tools show them,
- * and native consumers and resets are rejected while they exist. Their lease ends them if no coordinator is left.
+ * and native consumers and resets are rejected while they exist. They are stored under a lease, so they expire if no
+ * coordinator is left.
  */
 final class Announcements
 {
     /** A topic whose store is unavailable delays a rebalance by no more than this. */
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(2);
 
     private final Term term;
     private final TopicStores stores;
@@ -43,19 +44,19 @@ final class Announcements
     private final class Announcer
     {
         final Flusher flusher = new Flusher(this::announce);
-        /** Has an empty value if the last write has failed, so that the key may have any value. */
+        /** What was last written, by topic. Empty if that write failed, so that the stored value is unknown. */
         final Map<String, Optional<Written>> written = new TreeMap<>();
         Group group;
         long version = -1;
 
-        boolean isHeld(final String topic)
+        boolean hasLiveLease(final String topic)
         {
             return written.getOrDefault(topic, Optional.empty()).filter(each -> each.lease.isHeld()).isPresent();
         }
 
         boolean isCurrent()
         {
-            return version == group.version() && written.keySet().stream().allMatch(this::isHeld);
+            return version == group.version() && written.keySet().stream().allMatch(this::hasLiveLease);
         }
 
         CompletableFuture<Void> announce()
@@ -68,7 +69,7 @@ final class Announcements
             final Map<String, KafkaMembers> wanted = membersByTopic(group);
             written.keySet().forEach(topic -> wanted.putIfAbsent(topic, KafkaMembers.NONE));
             return CompletableFuture.allOf(wanted.entrySet().stream()
-                .filter(each -> !isHeld(each.getKey()) ||
+                .filter(each -> !hasLiveLease(each.getKey()) ||
                 !written.get(each.getKey()).orElseThrow().members.equals(each.getValue()))
                 .map(each -> announce(each.getKey(), each.getValue())).toArray(CompletableFuture[]::new));
         }
@@ -132,7 +133,7 @@ final class Announcements
             announcer.group = group;
             announcer.version = -1;
         }
-        return term.within(PATIENCE, announcer.flusher.flush(), null);
+        return term.within(MAX_DELAY, announcer.flusher.flush(), null);
     }
 
     /** Repeats the announcements that have failed or have lost their lease. */
@@ -153,12 +154,15 @@ final class Announcements
         return announcers.values().stream().flatMap(each -> each.written.keySet().stream()).collect(Collectors.toSet());
     }
 
-    /** Finds a topic in which native consumers use the group. If it misses one, the members' commits are rejected. */
+    /**
+     * Finds a topic in which native consumers use the group. This check is best effort: the store also rejects Kafka
+     * members' commits while there are native consumers.
+     */
     CompletableFuture<Optional<String>> findNativeUse(final GroupKeys keys, final List<String> topics)
     {
         final Announcer announcer = announcers.get(keys);
-        return Futures.all(topics.stream().filter(topic -> announcer == null || !announcer.isHeld(topic))
-            .map(topic -> term.within(PATIENCE, hasNativeConsumers(keys, topic), false)
+        return Futures.all(topics.stream().filter(topic -> announcer == null || !announcer.hasLiveLease(topic))
+            .map(topic -> term.within(MAX_DELAY, hasNativeConsumers(keys, topic), false)
             .thenApply(isUsed -> Optional.of(topic).filter(each -> isUsed))).toList())
             .thenApply(found -> found.stream().flatMap(Optional::stream).findFirst());
     }

@@ -12,22 +12,25 @@ import org.apache.kafka.common.protocol.Errors;
 final class Coordinator
 {
     private static final long CHECK_MS = 200;
-    /** Slows down two gateways that both think they are chosen, and the retries after a failure. */
+    /**
+     * The pause before a new term, if the last one failed or was taken over. It slows down two gateways that both think
+     * they are chosen.
+     */
     private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final CoordinatorHost host;
+    private final CoordinatorContext context;
     private final GroupLimits limits;
     private final Future<?> timer;
     /** Null between terms. */
     private ActiveCoordinator active;
     private long notBeforeNs;
 
-    Coordinator(final CoordinatorHost host, final GroupLimits limits)
+    Coordinator(final CoordinatorContext context, final GroupLimits limits)
     {
-        this.host = host;
+        this.context = context;
         this.limits = limits;
-        notBeforeNs = host.clock().nanoTime();
-        timer = host.executor().scheduleWithFixedDelay(this::check, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
+        notBeforeNs = context.clock().nanoTime();
+        timer = context.executor().scheduleWithFixedDelay(this::check, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -46,13 +49,13 @@ final class Coordinator
                 throw Errors.NOT_COORDINATOR.exception();
             }
             return current.term.respond(current.ready.thenCompose(loaded -> handler.apply(current)));
-        }, host.executor());
+        }, context.executor());
     }
 
     private void check()
     {
-        final boolean isChosen = !timer.isCancelled() && host.isChosen();
-        final long nowNs = host.clock().nanoTime();
+        final boolean isChosen = !timer.isCancelled() && context.isChosen();
+        final long nowNs = context.clock().nanoTime();
         if (active != null && (active.term.isOver() || !isChosen))
         {
             notBeforeNs = isChosen ? nowNs + BACKOFF_NS : nowNs;
@@ -61,7 +64,7 @@ final class Coordinator
         }
         if (active == null && isChosen && nowNs - notBeforeNs >= 0)
         {
-            active = new ActiveCoordinator(host, limits);
+            active = new ActiveCoordinator(context, limits);
         }
     }
 

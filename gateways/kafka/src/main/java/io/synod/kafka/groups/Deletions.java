@@ -39,7 +39,9 @@ record Deletions(GroupTable table, TopicStores stores, Term term)
             });
     }
 
-    /** The offsets go first, so that a repeated request finds those that an interrupted one has left. */
+    /**
+     * Deletes the offsets before the group, so that a retry after an interruption still finds the remaining offsets.
+     */
     private CompletableFuture<Void> deleteGroup(final Request<?> request, final String id)
     {
         final GroupAccess access = GroupAccess.check(request, id);
@@ -123,7 +125,7 @@ record Deletions(GroupTable table, TopicStores stores, Term term)
 
     /**
      * Removes dropped topics from the groups, one lookup at a time. If such a topic is created again meanwhile, the
-     * next commit names it again.
+     * next commit adds it to the group again.
      */
     CompletableFuture<Void> forgetDroppedTopics()
     {

@@ -54,7 +54,8 @@ record FindCoordinatorApi(Brokers brokers, Leaders leaders)
     {
         if (request.data().keyType() == TRANSACTION)
         {
-            // librdkafka retries after any error but this one. The Java client shows the message of the other.
+            // librdkafka stops only at the authorization error. The Java client shows our message with the version
+            // error.
             return failure(key, request.version() <= NEWEST_OF_LIBRDKAFKA ?
                 Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED : Errors.UNSUPPORTED_VERSION,
                 "Synod does not support Kafka's transactions: remove transactional.id");

@@ -25,7 +25,7 @@ final class Flusher
         return !isRunning;
     }
 
-    /** Completes like a run that begins after this call. */
+    /** Requests a run that starts after this call, and returns its result. */
     CompletableFuture<Void> flush()
     {
         final CompletableFuture<Void> result = next == null ? new CompletableFuture<>() : next;

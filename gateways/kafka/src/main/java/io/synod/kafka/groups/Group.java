@@ -22,7 +22,7 @@ import io.synod.topics.format.GroupKeys;
 /**
  * The state machine of one group in Kafka's classic protocol. It rejects a request by throwing Kafka's exception.
  * <p>
- * It responds as soon as its memory has changed. The caller must hold each response to a join or a sync until the
+ * It responds as soon as its memory has changed. The caller must delay each response to a join or a sync until the
  * {@link #version} at that time is stored.
  */
 final class Group
@@ -48,7 +48,7 @@ final class Group
     {
     }
 
-    /** What a group may still add. */
+    /** How many more members and bytes the limits allow a group. */
     record Space(int members, long bytes)
     {
     }
@@ -74,7 +74,9 @@ final class Group
         keys = new GroupKeys(GroupNames.toSynod(id));
     }
 
-    /** Continues a stored group, whose members have been added. Each phase gets its full time again. */
+    /**
+     * Restores the state of a stored group, after its members have been added. The current phase's timeout restarts.
+     */
     void restore(final State storedState, final String type, final Generation stored, final long nowNs)
     {
         protocolType = type;
@@ -130,7 +132,7 @@ final class Group
         version += topics.remove(topic) == null ? 0 : 1;
     }
 
-    /** An estimate of its memory, which is at least its stored size. */
+    /** An estimate of the group's heap usage, which is at least its stored size. */
     long bytes()
     {
         return OBJECT_BYTES + Profile.bytesOf(id) + Profile.bytesOf(protocolType) + roster.bytes() +
@@ -194,7 +196,8 @@ final class Group
             throw Errors.FENCED_INSTANCE_ID.exception();
         }
         admit(type, new Member(memberId, profile, nowNs), member, space);
-        // The leader of a stable group joins to assign new partitions. Others have only missed the response.
+        // A member with unchanged protocols has only missed the response, so no rebalance is needed. The exception is
+        // the leader of a stable group, which rejoins to assign new partitions.
         if (profile.hasSameProtocols(member.profile()) &&
             (state == State.SYNCING || (state == State.STABLE && !memberId.equals(generation.leader))))
         {
@@ -205,7 +208,10 @@ final class Group
         return awaitGeneration(member, nowNs);
     }
 
-    /** The replaced member is null if the candidate is an additional one. */
+    /**
+     * Throws Kafka's exception unless the candidate fits the limits and the group's protocol. {@code replaced} is the
+     * member that it replaces, or null.
+     */
     private void admit(final String type, final Member candidate, final Member replaced, final Space space)
     {
         final long growth = candidate.bytes() + (type.equals(protocolType) ? 0 : Profile.bytesOf(type)) -
@@ -361,7 +367,7 @@ final class Group
         }
     }
 
-    /** An administrator names a static member by its instance id alone. */
+    /** Removes a member. An administrator identifies a static member by its instance id, with an empty member id. */
     void leave(final String memberId, final String instanceId, final long nowNs)
     {
         if (!roster.withdraw(memberId))

@@ -24,7 +24,7 @@ record GroupAccess(Access access, String group)
         return checked;
     }
 
-    /** The topic has its Kafka name. An illegal one is allowed, because no such topic exists. */
+    /** Whether the client may consume the topic with this Kafka name. True for an illegal name, which cannot exist. */
     boolean mayConsume(final String topic)
     {
         return TopicStores.synodName(topic).map(name -> access.mayConsume(name, group)).orElse(true);

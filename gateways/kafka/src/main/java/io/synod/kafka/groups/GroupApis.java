@@ -32,18 +32,18 @@ public final class GroupApis implements AutoCloseable
 
     private final int brokerId;
     private final FindCoordinatorApi finder;
-    private final GatewayHost host;
+    private final GatewayContext context;
     private final Coordinator coordinator;
 
     public GroupApis(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
     {
         brokerId = brokers.self().id();
         finder = new FindCoordinatorApi(brokers, leaders);
-        host = new GatewayHost(logs, brokers, leaders);
-        coordinator = new Coordinator(host, GroupLimits.DEFAULTS);
+        context = new GatewayContext(logs, brokers, leaders);
+        coordinator = new Coordinator(context, GroupLimits.DEFAULTS);
     }
 
-    /** Version 10 of the offset requests names topics by id, which only the newer consumer protocol needs. */
+    /** Omits version 10 of the offset requests, which names topics by id: only the newer consumer protocol needs it. */
     public void addTo(final Apis apis)
     {
         apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, FindCoordinatorRequestData.class, finder::find);
@@ -81,14 +81,14 @@ public final class GroupApis implements AutoCloseable
     @Override
     public void close()
     {
-        host.executor().execute(() ->
+        context.executor().execute(() ->
         {
             coordinator.close();
-            host.executor().shutdown();
+            context.executor().shutdown();
         });
         try
         {
-            final boolean unused = host.executor().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            final boolean unused = context.executor().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
         }
         catch (final InterruptedException ex)
         {

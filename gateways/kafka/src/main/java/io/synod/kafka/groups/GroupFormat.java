@@ -46,7 +46,7 @@ final class GroupFormat
             .writeBytes(member.assignment);
     }
 
-    /** The sessions of the members begin again. */
+    /** Reads a group, and restarts the session timeouts of its members. */
     static Group decode(final byte[] bytes, final long nowNs)
     {
         final FieldReader in = new FieldReader(bytes);

@@ -2,11 +2,10 @@
 package io.synod.kafka.groups;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
+import io.synod.support.MessageDigests;
 import io.synod.topics.format.GroupKeys;
 
 /** Maps Kafka's group ids, which are arbitrary strings, to the names of Synod's groups. */
@@ -32,19 +31,8 @@ public final class GroupNames
             return groupId;
         }
         final String beginning = groupId.substring(0, Math.min(groupId.length(), READABLE_LENGTH));
-        return "k-" + FORBIDDEN.matcher(beginning).replaceAll("_") + "-" + hashOf(groupId);
-    }
-
-    private static String hashOf(final String groupId)
-    {
-        try
-        {
-            return HexFormat.of().formatHex(
-                MessageDigest.getInstance("SHA-256").digest(groupId.getBytes(StandardCharsets.UTF_8)), 0, HASH_BYTES);
-        }
-        catch (final NoSuchAlgorithmException ex)
-        {
-            throw new IllegalStateException("every JDK has SHA-256", ex);
-        }
+        final byte[] hash = MessageDigests.sha256().digest(groupId.getBytes(StandardCharsets.UTF_8));
+        return "k-" + FORBIDDEN.matcher(beginning).replaceAll("_") + "-" +
+            HexFormat.of().formatHex(hash, 0, HASH_BYTES);
     }
 }

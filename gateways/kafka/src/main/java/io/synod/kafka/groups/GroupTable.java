@@ -33,7 +33,7 @@ final class GroupTable
         long storedVersion;
         long bytes;
         long changedNs = term.nowNs();
-        /** Whether requests are rejected, because its offsets or the group itself are being deleted. */
+        /** Whether the group's requests are rejected, because the group or its offsets are being deleted. */
         boolean isLocked;
         boolean isDeleted;
 
@@ -112,7 +112,7 @@ final class GroupTable
             final Group group = new Group(id);
             if (entries.size() >= limits.groups() || totalBytes + group.bytes() > limits.totalBytes())
             {
-                term.host.warn("the Kafka gateway rejects new consumer groups, because it has " + limits.groups() +
+                term.context.warn("the Kafka gateway rejects new consumer groups, because it has " + limits.groups() +
                     " groups, or their size is " + (limits.totalBytes() >> 20) + " MiB: delete unused groups with " +
                     "'kafka-consumer-groups.sh --delete'");
                 throw Errors.GROUP_MAX_SIZE_REACHED.exception();

@@ -20,7 +20,9 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.kafka.protocol.Request;
 import io.synod.topics.format.GroupKeys;
 
-/** Passes the requests of members to their {@link Group}, and holds its responses until its state is stored. */
+/**
+ * Passes the requests of members to their {@link Group}, and delays each response until the group's state is stored.
+ */
 record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcements announcements)
 {
     private static final int JOIN_WITH_ISSUED_ID = 4;
@@ -61,7 +63,7 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
         {
             if (topic.isPresent())
             {
-                term.host.warn("a Kafka client cannot join the group '" + access.group() + "', because native " +
+                term.context.warn("a Kafka client cannot join the group '" + access.group() + "', because native " +
                     "consumers of the topic '" + topic.get() + "' are using it: close them, or use another group id");
                 throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
             }
@@ -101,8 +103,8 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     private String newId(final Profile profile)
     {
         final String name = profile.instanceId() == null ? profile.clientId() : profile.instanceId();
-        // A cut within a surrogate pair would not survive the trip to the client.
-        return (name.length() <= MAX_ID_PREFIX ? name : "member") + "-" + term.host.randomId();
+        // A long name is replaced and not cut, because half of a surrogate pair cannot be encoded for the client.
+        return (name.length() <= MAX_ID_PREFIX ? name : "member") + "-" + term.context.randomId();
     }
 
     CompletableFuture<SyncGroupResponseData> sync(final Request<SyncGroupRequestData> request)
@@ -113,12 +115,15 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
             .thenCompose(response -> announcements.update(group).thenApply(announced -> response));
     }
 
-    /** The group responds in the middle of a change, so its state is stored in a later task. */
+    /**
+     * Delays a response until the group is stored. The group completes responses in the middle of a change, so the
+     * write runs in a later task.
+     */
     private <T> CompletableFuture<T> whenStored(final Group group, final CompletableFuture<T> response)
     {
         final Future<?> unused = table.onChanged(group);
         return response.thenComposeAsync(
-            value -> table.onChanged(group).thenApply(stored -> value), term.host.executor());
+            value -> table.onChanged(group).thenApply(stored -> value), term.context.executor());
     }
 
     CompletableFuture<HeartbeatResponseData> heartbeat(final Request<HeartbeatRequestData> request)

@@ -25,10 +25,10 @@ import io.synod.topics.format.GroupOffset;
 /** Serves OffsetCommit. It stores the offsets as those of the native group with the same name. */
 record OffsetCommits(GroupTable table, TopicStores stores, Term term)
 {
-    /** An upper bound for the encoded keys and steps of one offset. */
+    /** An upper bound for the encoded size of the store operations for one offset. */
     private static final int OFFSET_BYTES = 512;
 
-    /** Offsets of one topic that fit into one step, and the parts of the response that report their outcome. */
+    /** Offsets of one topic that fit into one {@link TopicStore#write}, and their parts of the response. */
     private static final class Chunk
     {
         final String topic;
@@ -133,7 +133,10 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
         return Objects.requireNonNullElse(offset.committedMetadata(), "");
     }
 
-    /** A Kafka client does not know which log it has read, so the offset names none. A negative one means none. */
+    /**
+     * The operations that store an offset, or delete it if it is negative. The stored offset has no log id, because a
+     * Kafka client does not know which log it has read.
+     */
     private static List<Op> stepsOf(final GroupKeys keys, final OffsetCommitRequestPartition offset)
     {
         final int partition = offset.partitionIndex();
@@ -167,7 +170,8 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             added.forEach(group::addTopic);
             return table.onChanged(group).thenCompose(stored -> write(data, chunks));
         }
-        // Like Kafka for a group with other members. A member then joins again, which fails with a logged reason.
+        // A write is rejected if native consumers use the group. UNKNOWN_MEMBER_ID then makes the member join again,
+        // and that join fails with a logged reason.
         return CompletableFuture.allOf(chunks.stream().map(chunk ->
             chunk.store.write(group.keys, chunk.bytes, chunk.steps)
             .handle((isWritten, ex) -> ex != null || isWritten ? KafkaErrors.of(ex) : Errors.UNKNOWN_MEMBER_ID)

@@ -33,13 +33,15 @@ import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
-/** Serves OffsetFetch. It also returns offsets that native consumers, a reset or a growth have stored. */
+/**
+ * Serves OffsetFetch. It also returns offsets that native consumers, a reset or an increase of partitions have stored.
+ */
 record OffsetFetches(GroupTable table, TopicStores stores, Term term)
 {
     private static final int IN_BATCHES = 8;
     private static final long NO_OFFSET = -1;
 
-    /** A deposed coordinator must not respond, because it may yet accept commits of an earlier generation. */
+    /** Confirms the term first: a deposed coordinator could return offsets that its successor has overwritten. */
     CompletableFuture<OffsetFetchResponseData> fetch(final Request<OffsetFetchRequestData> request)
     {
         return term.confirm().thenCompose(confirmed -> fetchGroups(request));
@@ -123,7 +125,10 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
             });
     }
 
-    /** Only offsets that Kafka clients have not committed name a log, and need the catalog. */
+    /**
+     * Converts stored offsets to Kafka's. The catalog is read only if an offset has a log id, which those committed by
+     * Kafka clients lack.
+     */
     private CompletableFuture<List<OffsetFetchResponsePartitions>> translate(
         final String topic, final StoredGroups stored)
     {
@@ -131,14 +136,15 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
         final List<StoredGroups.Entry> entries = stored.offsets();
         final CompletableFuture<List<LogInfo>> listed =
             entries.stream().allMatch(each -> each.offset().logId() == LogPosition.UNKNOWN_LOG) ?
-            CompletableFuture.completedFuture(List.of()) : term.call(() -> term.host.logs().list(names.prefix()));
+            CompletableFuture.completedFuture(List.of()) : term.call(() -> term.context.logs().list(names.prefix()));
         return listed.thenCompose(logs ->
         {
             final Map<String, Integer> ids = logs.stream().collect(Collectors.toMap(LogInfo::name, LogInfo::id));
             final Predicate<StoredGroups.Entry> isAtStart = entry ->
                 isAtStart(entry.offset(), ids.getOrDefault(names.partition(entry.partition()), entry.offset().logId()));
             final CompletableFuture<Map<String, Long>> starts = entries.stream().anyMatch(isAtStart) ?
-                term.call(() -> term.host.firstSequences(names.prefix())) : CompletableFuture.completedFuture(Map.of());
+                term.call(() -> term.context.firstSequences(names.prefix())) :
+                CompletableFuture.completedFuture(Map.of());
             return starts.thenApply(first -> entries.stream().map(entry -> offset(entry.partition(),
                 (isAtStart.test(entry) ? startOf(names.partition(entry.partition()), first) :
                 entry.offset().sequence()) - 1, stored.metadata(entry))).toList());
@@ -146,8 +152,8 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * Whether the group continues at the oldest retained record. It does in a log that has replaced a lost one. If a
-     * client got no offset there, or a deleted one, it would by default skip to the end.
+     * Whether the group continues at the oldest retained record, as it does in a log that has replaced a lost one. The
+     * client must then get that record's offset: without a valid offset, it would by default skip to the end.
      */
     private static boolean isAtStart(final GroupOffset offset, final int logId)
     {

@@ -54,7 +54,7 @@ record Profile(
             topics.stream().mapToLong(Profile::bytesOf).sum();
     }
 
-    /** What a text, which may be null, counts towards the limits. */
+    /** The size of a text for the {@link GroupLimits}. The text may be null. */
     static long bytesOf(final String text)
     {
         return ENTRY_BYTES + (text == null ? 0L : text.getBytes(StandardCharsets.UTF_8).length);

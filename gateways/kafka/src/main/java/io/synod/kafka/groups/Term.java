@@ -22,8 +22,8 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * The time for which one gateway coordinates. It begins with a write to a key in the shared store, and each later
- * write is conditional on that key's revision. So the beginning of a term fences all earlier ones.
+ * The period during which one gateway is the group coordinator. It begins with a write to a key in the shared store,
+ * and each later write is conditional on that key's revision. So the beginning of a term fences all earlier ones.
  * <p>
  * Any failure of the shared store ends the term, and the next one loads the groups again. A coordinator therefore
  * never has to undo a change in memory, or to find out whether a write has taken effect.
@@ -33,7 +33,7 @@ final class Term
     private static final String KEY = "groups/coordinator";
     private static final long TIMEOUT_S = 5;
 
-    final CoordinatorHost host;
+    final CoordinatorContext context;
     /** The responses that clients are waiting for, by the number of the request. */
     private final Map<Long, CompletableFuture<?>> open = new LinkedHashMap<>();
     private long requests;
@@ -41,14 +41,14 @@ final class Term
     private long revision;
     private boolean isOver;
 
-    Term(final CoordinatorHost host)
+    Term(final CoordinatorContext context)
     {
-        this.host = host;
+        this.context = context;
     }
 
     CompletableFuture<Void> begin()
     {
-        return orEnd(call(host::store)).thenCompose(shared ->
+        return orEnd(call(context::store)).thenCompose(shared ->
         {
             store = shared;
             return withStore(opened -> opened.put(KEY, new byte[0]));
@@ -57,7 +57,7 @@ final class Term
 
     long nowNs()
     {
-        return host.clock().nanoTime();
+        return context.clock().nanoTime();
     }
 
     boolean isOver()
@@ -65,7 +65,7 @@ final class Term
         return isOver;
     }
 
-    /** Tells all waiting clients to find the coordinator again. No future of this term completes afterwards. */
+    /** Fails all waiting requests with {@code NOT_COORDINATOR}. No future of this term completes afterwards. */
     void end()
     {
         isOver = true;
@@ -83,7 +83,7 @@ final class Term
         return result.whenComplete((value, ex) -> open.remove(number));
     }
 
-    /** Completes when the step is durable, and only if no later term had begun before it. */
+    /** Completes when the operation is durable, and only if no later term had begun before it. */
     CompletableFuture<Void> write(final Op step)
     {
         return withStore(shared -> shared.commit(Txn.when(Condition.isUnchanged(KEY, revision)).then(step)))
@@ -117,7 +117,7 @@ final class Term
     {
         return future.exceptionallyCompose(ex ->
         {
-            host.warn("the Kafka gateway cannot coordinate consumer groups, and keeps trying: " +
+            context.warn("the Kafka gateway cannot coordinate consumer groups, and keeps trying: " +
                 KafkaErrors.messageOf(ex));
             end();
             return new CompletableFuture<>();
@@ -130,14 +130,14 @@ final class Term
         final CompletableFuture<T> result = new CompletableFuture<>();
         if (!isOver)
         {
-            final Future<?> timer = host.executor().schedule(() -> settle(result, null,
+            final Future<?> timer = context.executor().schedule(() -> settle(result, null,
                 new TimeoutException("a log did not respond within " + TIMEOUT_S + " s; run 'synod doctor'")),
                 TIMEOUT_S, TimeUnit.SECONDS);
             final Future<?> unused = Futures.attempt(request).whenCompleteAsync((value, ex) ->
             {
                 timer.cancel(false);
                 settle(result, value, ex);
-            }, host.executor());
+            }, context.executor());
         }
         return result;
     }
@@ -149,7 +149,8 @@ final class Term
         if (!result.isDone())
         {
             final Future<?> unused =
-                host.executor().schedule(() -> settle(result, fallback, null), limit.toNanos(), TimeUnit.NANOSECONDS);
+                context.executor().schedule(() -> settle(result, fallback, null), limit.toNanos(),
+                TimeUnit.NANOSECONDS);
         }
         return result;
     }

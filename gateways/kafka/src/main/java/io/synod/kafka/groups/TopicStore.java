@@ -23,12 +23,12 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.StoredGroups;
 
 /**
- * The coordinator's access to the store {@code TOPIC/groups}. Requests take effect in the order of the calls. Those
- * that wait for the same round share one transaction.
+ * The coordinator's access to the store {@code TOPIC/groups}. Requests take effect in the order of the calls. Queued
+ * requests ("steps") are combined into one transaction.
  * <p>
  * Each transaction is conditional on the revision of a fence key. The coordinator writes that key, and then confirms
- * its term, so a deposed coordinator can disturb the fence, but cannot use it. After a failure it writes the key again,
- * so that a transaction with an unknown outcome cannot take effect after later requests.
+ * its term, so a deposed coordinator can overwrite the key, but never commits with it. After a failure it writes the
+ * key again, so that a transaction with an unknown outcome cannot take effect after later requests.
  */
 final class TopicStore
 {
@@ -49,7 +49,7 @@ final class TopicStore
     private boolean isBusy;
     private int partitions;
 
-    /** The operation is null if the step only waits for its turn. */
+    /** A queued request. The operation is null if it only waits for the requests before it. */
     private record Step(Op op, long bytes, CompletableFuture<Boolean> result)
     {
     }
@@ -104,7 +104,7 @@ final class TopicStore
             }
             else
             {
-                term.host.warn("the Kafka gateway cannot use the offsets of the topic '" + name + "', and its " +
+                term.context.warn("the Kafka gateway cannot use the offsets of the topic '" + name + "', and its " +
                     "clients will try again: " + KafkaErrors.messageOf(ex));
             }
             throw Errors.COORDINATOR_NOT_AVAILABLE.exception();
@@ -139,7 +139,7 @@ final class TopicStore
                 }
                 isBusy = false;
                 work();
-            }, term.host.executor());
+            }, term.context.executor());
     }
 
     private CompletableFuture<Void> takeFence()

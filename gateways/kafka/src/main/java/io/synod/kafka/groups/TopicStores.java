@@ -17,7 +17,7 @@ import io.synod.kafka.cluster.TopicNames;
 import io.synod.store.Store;
 import io.synod.topics.format.TopicLogs;
 
-/** The {@link TopicStore}s of one term, by the Kafka names of their topics. At most one of a topic is open. */
+/** The {@link TopicStore}s of one term, by the Kafka names of their topics. A topic has at most one open store. */
 final class TopicStores
 {
     private final Term term;
@@ -58,7 +58,7 @@ final class TopicStores
         }
         return partitionsOf(topic).thenCompose(count -> count == 0 ?
             CompletableFuture.completedFuture(Optional.<TopicStore>empty()) :
-            term.call(() -> term.host.logs().logAsync(new TopicLogs(TopicNames.toSynod(topic)).groups()))
+            term.call(() -> term.context.logs().logAsync(new TopicLogs(TopicNames.toSynod(topic)).groups()))
             .thenApply(log -> Optional.of(known(topic).orElseGet(() -> add(topic, log, count)).grownTo(count))))
             .exceptionallyCompose(ex -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception()));
     }
@@ -66,7 +66,7 @@ final class TopicStores
     /** Asks the catalog. The result is 0 if there is no such topic. */
     CompletableFuture<Integer> partitionsOf(final String topic)
     {
-        return synodName(topic).map(name -> term.call(() -> term.host.logs().find(new TopicLogs(name).partition(0)))
+        return synodName(topic).map(name -> term.call(() -> term.context.logs().find(new TopicLogs(name).partition(0)))
             .thenApply(first -> first.map(TopicLogs::partitionsOf).orElse(0)))
             .orElseGet(() -> CompletableFuture.completedFuture(0));
     }
@@ -81,7 +81,7 @@ final class TopicStores
     private TopicStore add(final String topic, final OrderedLog log, final int partitions)
     {
         final TopicStore store = new TopicStore(
-            term, TopicNames.toSynod(topic), Store.on(log, term.host.executor(), term.host.clock()), partitions);
+            term, TopicNames.toSynod(topic), Store.on(log, term.context.executor(), term.context.clock()), partitions);
         stores.put(topic, store);
         used.add(topic);
         return store;

@@ -25,14 +25,14 @@ import io.synod.kafka.protocol.Session;
 import io.synod.kafka.protocol.Traffic;
 
 /**
- * Runs the requests of one client, and sends the responses in the same order. It stops reading while the client is
- * ahead, and closes the connection if the client stalls. All methods run on the channel's event loop.
+ * Runs the requests of one client, and sends the responses in the same order. It stops reading while earlier requests
+ * are waiting, and closes the connection if the client stalls. All methods run on the channel's event loop.
  */
 final class Connection extends ChannelInboundHandlerAdapter
 {
     private static final int MAX_IN_FLIGHT = 16;
     private static final long MEMORY_RETRY_MS = 5;
-    /** Kafka's default. Its clients close their idle connections a little earlier. */
+    /** Idle connections are closed after this long, as in Kafka. Its clients close theirs a little earlier. */
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final Channel channel;
@@ -47,7 +47,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final Future<?> watchdog;
     /** When the gateway began to wait for the rest of a request, or else when it started the last one. */
     private long readNs = System.nanoTime();
-    /** When the oldest unsent response got its turn. */
+    /** When the gateway began to send the oldest unsent response. */
     private long writeNs;
     private int unsent;
     private boolean awaitsClient;
@@ -216,7 +216,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         {
             frames.discard();
         }
-        channel.config().setAutoRead(frames.hasRoom());
+        channel.config().setAutoRead(frames.canAcceptMore());
         if (frames.lacksMemory() && !awaitsMemory && !hasFailed)
         {
             awaitsMemory = true;

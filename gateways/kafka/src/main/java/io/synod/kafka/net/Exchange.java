@@ -78,7 +78,7 @@ final class Exchange
     /**
      * Parses the request and calls its handler. Throws a runtime exception if the request is malformed.
      *
-     * @return a future that fails only if the client cannot be told of the failure.
+     * @return a future that fails only if the client cannot be sent an error response.
      */
     CompletableFuture<?> start(final ByteBuffer frame, final Session session)
     {

@@ -116,7 +116,7 @@ final class FrameReader
     }
 
     /** Whether more bytes should be read from the socket. */
-    boolean hasRoom()
+    boolean canAcceptMore()
     {
         return input.readableBytes() < SMALL_LENGTH;
     }

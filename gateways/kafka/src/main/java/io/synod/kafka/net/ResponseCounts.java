@@ -39,7 +39,7 @@ final class ResponseCounts
         }
         else
         {
-            // Only Kafka's wrapper knows where a response has its codes, and only its parser creates one of any kind.
+            // Kafka's AbstractResponse can count the error codes of any response, but only its parser creates one.
             final ByteBuffer copy = bytes.duplicate();
             ResponseHeader.parse(copy, key.responseHeaderVersion(version));
             AbstractResponse.parseResponse(key, new ByteBufferAccessor(copy), version).errorCounts()

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The TCP server: framing, the order of requests, and the limits on what a client can make the gateway hold.
+ * The TCP server: framing, the order of requests, and the limits on the memory that a client can use.
  *
  * <p>May import: {@code io.synod.kafka.protocol}, {@code io.synod.connections}, Netty and Kafka's classes.
  */

@@ -2,8 +2,6 @@
 package io.synod.kafka.protocol;
 
 import java.lang.System.Logger.Level;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
@@ -12,6 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /** Translates exceptions into Kafka's error codes. Handlers report a code of their choice with an ApiException. */
 public final class KafkaErrors
@@ -27,7 +26,7 @@ public final class KafkaErrors
         {
             return Errors.NONE;
         }
-        final Throwable cause = causeOf(failure);
+        final Throwable cause = Causes.unwrapAll(failure);
         if (cause instanceof ApiException)
         {
             return Errors.forException(cause);
@@ -64,23 +63,12 @@ public final class KafkaErrors
     /** The text for a response's error message; null for null. */
     public static String messageOf(final Throwable failure)
     {
-        return failure == null ? null : causeOf(failure).getMessage();
+        return failure == null ? null : Causes.unwrapAll(failure).getMessage();
     }
 
     /** The reason of one of Synod's exceptions; null for any other. */
     public static Reason reasonOf(final Throwable failure)
     {
-        return causeOf(failure) instanceof SynodFailure synod ? synod.reason() : null;
-    }
-
-    private static Throwable causeOf(final Throwable failure)
-    {
-        Throwable cause = failure;
-        while ((cause instanceof CompletionException || cause instanceof ExecutionException) &&
-            cause.getCause() != null)
-        {
-            cause = cause.getCause();
-        }
-        return cause;
+        return Causes.unwrapAll(failure) instanceof SynodFailure synod ? synod.reason() : null;
     }
 }

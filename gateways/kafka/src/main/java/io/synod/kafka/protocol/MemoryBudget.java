@@ -15,12 +15,12 @@ public final class MemoryBudget
     /** Takes the bytes, unless the budget is already used up. So it is exceeded by at most one amount per thread. */
     public boolean tryTake(final long bytes)
     {
-        final boolean hasRoom = used.get() < capacity;
-        if (hasRoom)
+        final boolean isAvailable = used.get() < capacity;
+        if (isAvailable)
         {
             take(bytes);
         }
-        return hasRoom;
+        return isAvailable;
     }
 
     /** Takes the bytes even beyond the budget. */

@@ -57,7 +57,7 @@ public final class Session
         sendsBareTokens = isBare;
     }
 
-    /** Takes all rights away, and closes the connection. The reason continues a log line about the client. */
+    /** Takes all rights away, and closes the connection. The reason is logged, after the client's address. */
     public void abort(final String reason)
     {
         access = Access.NONE;

@@ -89,7 +89,10 @@ final class BatchParser
         return batch;
     }
 
-    /** The same batch always splits in the same places, so that each part of a resent one is a whole duplicate. */
+    /**
+     * Converts the records to commands, grouped by log entry. A batch always splits in the same places, so each entry
+     * of a resent batch is a complete duplicate.
+     */
     private Batch convert(final DefaultRecordBatch batch, final ByteBuffer body, final long nowMs)
     {
         final int count = batch.countOrNull();

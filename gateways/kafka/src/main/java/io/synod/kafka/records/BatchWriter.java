@@ -25,8 +25,9 @@ import io.synod.kafka.protocol.KafkaErrors;
 
 /**
  * Appends batches to one partition through one {@link LogProducer}, in the order of the calls. It serves either one
- * epoch of an idempotent producer, or all other producers together. Those share a name in all gateways, so a gateway
- * that takes a partition over fences the previous one, whose late appends would otherwise follow newer records.
+ * epoch of an idempotent producer, or all other producers together. The non-idempotent producers share one producer
+ * name in all gateways, so a gateway that takes a partition over fences the previous one, whose late appends would
+ * otherwise follow newer records.
  * <p>
  * After any failure of the log producer, the writer ends, and the caller needs a new one. Thread-safe.
  */
@@ -63,7 +64,7 @@ final class BatchWriter
     }
 
     /**
-     * Opens the log producer for this batch and those like it.
+     * Opens the log producer for the Kafka producer that sent the first batch.
      *
      * @param isServedHere is checked again once the name is taken, in case this process has been paused.
      */
@@ -107,8 +108,9 @@ final class BatchWriter
     }
 
     /**
-     * Whether the writer can judge the batch. An idle one may have been fenced without noticing: if the leader has
-     * changed, or if the batch leaves a gap, which another gateway may have filled.
+     * Whether this writer can be used for the batch. An idle writer may have been fenced without noticing, so it is not
+     * used if the leader has changed, or if the batch's sequence number leaves a gap, which another gateway may have
+     * filled.
      */
     synchronized boolean isUsable(final long currentBallot, final Batch batch)
     {
@@ -154,7 +156,8 @@ final class BatchWriter
                 numberOf(write.batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) : nextNumber;
             if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
             {
-                // A new name never starts in the middle: the earlier batches would then count as duplicates.
+                // An unknown producer must start at sequence 0. Otherwise its earlier batches would look like
+                // duplicates.
                 unfinished.remove(write.offset);
                 write.offset.completeExceptionally(
                     (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
@@ -210,7 +213,7 @@ final class BatchWriter
         sendWaiting();
     }
 
-    /** Another producer's records may lie between the entries of a large batch. */
+    /** The batch's first offset; unknown if another producer's records lie between its entries. */
     private static long offsetOf(final Batch batch, final List<Long> sequences)
     {
         long expected = sequences.get(0);
@@ -225,7 +228,10 @@ final class BatchWriter
         return sequences.get(0) - 1;
     }
 
-    /** The producer's retry opens the name again, and only that shows whether its epoch or its numbers are stale. */
+    /**
+     * Maps a failure to Kafka's error. Fencing and expiry become retriable errors: the retry opens a new log producer,
+     * and only that shows whether the Kafka producer's epoch or numbers are stale.
+     */
     private static Throwable retriable(final Throwable failure)
     {
         final Reason reason = KafkaErrors.reasonOf(failure);
@@ -235,7 +241,7 @@ final class BatchWriter
         }
         if (reason == Reason.UNSUPPORTED)
         {
-            // A member is not upgraded yet, or has not been heard from. Both pass, so producers must retry.
+            // A member is not upgraded yet, or has not been heard from. Both are temporary, so producers must retry.
             return Errors.NOT_ENOUGH_REPLICAS.exception(KafkaErrors.messageOf(failure));
         }
         return reason == Reason.PRODUCER_FENCED || reason == Reason.PRODUCER_EXPIRED ?

@@ -19,7 +19,7 @@ final class Cursor implements CommandHandler, AutoCloseable
 {
     private static final int POLL_LIMIT = 1024;
 
-    /** Leaves a command in the subscription, which delivers it again at the next poll. */
+    /** Thrown to stop a poll. The subscription delivers the same command again at the next poll. */
     private static final class Full extends RuntimeException
     {
         @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace and no other state.

@@ -23,10 +23,12 @@ final class Fetch
 {
     /** A response is this long at most, or as long as its first record. */
     private static final int MAX_BYTES = 4 << 20;
-    /** The same while the budget for responses is used up, so that slow consumers do not stop the others. */
+    /**
+     * Replaces {@link #MAX_BYTES} while the budget for responses is used up, so that slow consumers do not stop others.
+     */
     private static final int SCARCE_BYTES = 16 << 10;
     private static final int MAX_WAIT_MS = 30_000;
-    /** How long a request may exceed its wait for records that exist, or for the end of a partition. */
+    /** A request waits at least this long for records that are known to exist, or for the end of a partition. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /**

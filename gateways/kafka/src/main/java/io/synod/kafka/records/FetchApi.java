@@ -30,6 +30,7 @@ import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Request;
+import io.synod.support.Daemon;
 
 /**
  * Serves Fetch on one thread, which sleeps until a subscription of a waiting request has records. It opens no fetch
@@ -38,12 +39,12 @@ import io.synod.kafka.protocol.Request;
 public final class FetchApi implements AutoCloseable
 {
     private static final int MIN_VERSION = 4;
-    /** Later versions name topics by id. */
+    /** Later versions are not served, because they name topics by id. */
     private static final int MAX_VERSION = 12;
     private static final long CLOSE_MS = 3000;
     private static final long MEMORY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-    private final Thread thread = new Thread(this::run, "synod-kafka-fetch");
+    private final Thread thread = new Daemon("synod-kafka-fetch").newThread(this::run);
     private final Queue<Fetch> arrived = new ConcurrentLinkedQueue<>();
     private final List<Fetch> waiting = new ArrayList<>();
     private final List<Subscription> awaited = new ArrayList<>();
@@ -56,7 +57,6 @@ public final class FetchApi implements AutoCloseable
     {
         context = new Fetch.Context(
             leaders, topics, new Cursors(), memory, () -> LockSupport.unpark(thread), this::onCorrupt);
-        thread.setDaemon(true);
     }
 
     /** Also starts the thread. */
@@ -140,7 +140,7 @@ public final class FetchApi implements AutoCloseable
         {
             waitNs = Math.min(waitNs, fetch.await(awaited, nowNs));
         }
-        // Opening a subscription may have used up a wake-up.
+        // Check again before parking: opening a subscription may have consumed the unpark of a new request.
         if (!arrived.isEmpty() || isClosed)
         {
             return;
@@ -161,7 +161,7 @@ public final class FetchApi implements AutoCloseable
         waiting.clear();
     }
 
-    /** The error code has no text, and a consumer repeats its fetch, so the cause is logged once. */
+    /** Logs the cause, which a fetch response cannot carry. The consumer's retries are not logged. */
     private void onCorrupt(final String description)
     {
         if (!description.equals(lastCorruption))
@@ -177,13 +177,6 @@ public final class FetchApi implements AutoCloseable
     {
         isClosed = true;
         context.wake().run();
-        try
-        {
-            thread.join(CLOSE_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.join(thread, CLOSE_MS);
     }
 }

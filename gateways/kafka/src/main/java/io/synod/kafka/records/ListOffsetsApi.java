@@ -25,7 +25,9 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 
-/** Serves ListOffsets: the start of a partition, its end, or the first record from a time on. Any gateway can. */
+/**
+ * Serves ListOffsets: the start of a partition, its end, or the first record from a time on. Any gateway can respond.
+ */
 public final class ListOffsetsApi implements AutoCloseable
 {
     /** Later versions add searches for the highest timestamp, and for tiered storage. */
@@ -76,14 +78,14 @@ public final class ListOffsetsApi implements AutoCloseable
             response.setErrorCode(errorOf(ex).code()));
     }
 
-    /** Clients ask again after this code. */
+    /** Maps a timeout to {@code LEADER_NOT_AVAILABLE}, after which clients retry. */
     private static Errors errorOf(final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);
         return error == Errors.REQUEST_TIMED_OUT ? Errors.LEADER_NOT_AVAILABLE : error;
     }
 
-    /** The end is needed for the start too: it fails if the partition has been dropped. */
+    /** Always asks for the end of the partition first, because that request fails if the partition was dropped. */
     private CompletableFuture<TimeSearch.Found> find(final Partition partition, final long timestampMs)
     {
         if (timestampMs < ListOffsetsRequest.EARLIEST_TIMESTAMP)

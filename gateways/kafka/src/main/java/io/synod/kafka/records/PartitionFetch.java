@@ -70,7 +70,8 @@ final class PartitionFetch
                 throw Errors.OFFSET_OUT_OF_RANGE.exception();
             }
             cursor = context.cursors().take(partition, request.fetchOffset());
-            // After that, the local replica shows the end without waking the log.
+            // The leader is asked once per cursor. Later fetches read the end from the local replica, if there is one,
+            // which does not wake an idle log.
             if (cursor.endSequence() == null || (knowsEnd() && localReplica(context).isEmpty()))
             {
                 cursor.askForEnd(context.wake());
@@ -85,14 +86,14 @@ final class PartitionFetch
     /**
      * Adds the records that have arrived.
      *
-     * @param room    how many bytes the response can still take.
+     * @param remaining    how many bytes the response can still take.
      * @param isFirst whether the response is empty, so that one record is accepted whatever its size.
      * @return the number of bytes added.
      */
-    int read(final Fetch.Context context, final int room, final boolean isFirst)
+    int read(final Fetch.Context context, final int remaining, final boolean isFirst)
     {
         final int before = bytes;
-        final int limit = (int)Math.min(request.partitionMaxBytes(), (long)before + room);
+        final int limit = (int)Math.min(request.partitionMaxBytes(), (long)before + remaining);
         try
         {
             if (isWaiting())
@@ -174,7 +175,10 @@ final class PartitionFetch
         return isFull;
     }
 
-    /** A response needs the end, because consumers that stop at the high watermark would otherwise miss records. */
+    /**
+     * Whether the request for the partition's end has completed. The response must wait for it, because consumers that
+     * stop at the high watermark would otherwise miss records.
+     */
     boolean knowsEnd()
     {
         return cursor == null || cursor.endSequence().isDone();
@@ -221,7 +225,10 @@ final class PartitionFetch
         return data;
     }
 
-    /** The batch also covers the commands that an atomic appender's target hides, as after Kafka's compaction. */
+    /**
+     * Builds the batch. Its offset range includes commands that readers skip, such as an atomic appender's duplicates,
+     * as after Kafka's compaction.
+     */
     private MemoryRecords records()
     {
         final long lastOffset = cursor.nextOffset() - 1;

@@ -39,10 +39,12 @@ import io.synod.kafka.protocol.Traffic;
 import io.synod.logs.LocalReplica;
 import io.synod.messaging.AtomicAppender;
 
-/** Serves Produce and InitProducerId. Whatever {@code acks} says, a response means that a majority has the records. */
+/**
+ * Serves Produce and InitProducerId. For any value of {@code acks}, a response means that a majority has the records.
+ */
 public final class ProduceApi implements AutoCloseable
 {
-    /** Later versions name topics by id. */
+    /** Later versions are not served, because they name topics by id. */
     private static final int MAX_VERSION = 12;
     private static final int MIN_VERSION = 3;
     private static final int MAX_INIT_VERSION = 5;
@@ -51,7 +53,7 @@ public final class ProduceApi implements AutoCloseable
     private static final class Pipeline
     {
         CompletableFuture<?> submitted = CompletableFuture.completedFuture(null);
-        /** The partitions whose last batch failed for a passing reason. */
+        /** The partitions whose last batch failed with a retriable error. */
         final Set<Partition> interrupted = ConcurrentHashMap.newKeySet();
     }
 
@@ -91,7 +93,10 @@ public final class ProduceApi implements AutoCloseable
         apis.add(ApiKeys.INIT_PRODUCER_ID, 0, MAX_INIT_VERSION, InitProducerIdRequestData.class, this::initProducerId);
     }
 
-    /** Clients stop at once at this code. They would retry for a minute or more at the others that fit. */
+    /**
+     * The error for transactional requests. Clients stop immediately at this code, whereas they would retry for a
+     * minute or more after a more fitting one.
+     */
     static ApiException noTransactions()
     {
         return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception("Synod does not support Kafka's transactions");

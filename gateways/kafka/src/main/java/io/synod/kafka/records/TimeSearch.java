@@ -21,9 +21,9 @@ import io.synod.Start;
 import io.synod.Subscription;
 
 /**
- * Finds the first record whose timestamp is at least a given one. The log is indexed by the time of storage, not by
- * the producers' timestamps. But none of those is more than an hour ahead, so the search starts an hour earlier, and
- * reads on from there.
+ * Finds the first record whose timestamp is at least a given one. The log is indexed by the time of storage, not by the
+ * producers' timestamps. But a timestamp is at most an hour ahead of the time of storage, so the search starts an hour
+ * earlier and scans forward.
  */
 final class TimeSearch implements AutoCloseable
 {

@@ -9,8 +9,8 @@ import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Answers a handler's questions from a client's grants. A right counts only if it applies to the whole topic: the
- * grant {@code read=orders/1} gives a Kafka client nothing. The checks of topics do not allocate.
+ * Answers a handler's questions from a client's grants. A right must cover the whole topic: the grant {@code
+ * read=orders/1} gives a Kafka client nothing. The checks of topics do not allocate.
  */
 record GrantedAccess(Grants grants) implements Access
 {
@@ -46,8 +46,8 @@ record GrantedAccess(Grants grants) implements Access
     }
 
     /**
-     * A Kafka group belongs to no topic. So a prefix covers the groups whose names it would cover as topics; otherwise
-     * a client with one prefix could join the groups of every other application.
+     * A Kafka group belongs to no topic, so a prefix grant is matched against the group's name. Otherwise a client with
+     * any prefix could join the groups of every other application.
      */
     @Override
     public boolean mayUseGroup(final String group)

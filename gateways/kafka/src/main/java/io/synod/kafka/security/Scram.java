@@ -61,7 +61,7 @@ final class Scram implements Mechanism
         }
         claimed = logins.apply(greeting.saslName()).orElseThrow(() -> new SaslException("the user is unknown"));
         formatter = new ScramFormatter(kind);
-        // The password has 256 random bits, so more than the fewest iterations that clients accept would add nothing.
+        // The password has 256 random bits, so the minimum number of iterations is enough.
         salted = formatter.generateCredential(claimed.password(), kind.minIterations());
         challenge = new ServerFirstMessage(
             greeting.nonce(), formatter.secureRandomString(), salted.salt(), salted.iterations());
@@ -71,7 +71,7 @@ final class Scram implements Mechanism
     private byte[] verify(final ClientFinalMessage answer) throws SaslException, GeneralSecurityException
     {
         final byte[] signature = formatter.clientSignature(salted.storedKey(), greeting, challenge, answer);
-        // Those clients put their own nonce in front once more. The proof covers the challenge in any case.
+        // Old librdkafka repeats its own nonce in front, so only the end is compared. The proof covers the challenge.
         isProven = answer.nonce().endsWith(challenge.nonce()) && answer.proof().length == signature.length &&
             MessageDigest.isEqual(formatter.storedKey(signature, answer.proof()), salted.storedKey());
         if (!isProven)

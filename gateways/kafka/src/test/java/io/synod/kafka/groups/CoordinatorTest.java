@@ -77,21 +77,21 @@ class CoordinatorTest
     private static LocalCluster cluster;
     private static NamedLogs logs;
 
-    private final List<Host> hosts = new ArrayList<>();
+    private final List<Gateway> gateways = new ArrayList<>();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     private Store shared;
     private Access access = Access.ALL;
 
-    private final class Host implements CoordinatorHost
+    private final class Gateway implements CoordinatorContext
     {
         final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
         final Coordinator coordinator;
         volatile boolean isChosen = true;
 
-        Host(final GroupLimits limits)
+        Gateway(final GroupLimits limits)
         {
             coordinator = new Coordinator(this, limits);
-            hosts.add(this);
+            gateways.add(this);
         }
 
         <T> T call(final Function<ActiveCoordinator, CompletableFuture<T>> handler)
@@ -208,9 +208,9 @@ class CoordinatorTest
     }
 
     @AfterEach
-    void stopHosts()
+    void stopGateways()
     {
-        hosts.forEach(host -> host.executor.shutdownNow());
+        gateways.forEach(gateway -> gateway.executor.shutdownNow());
         shared.close();
     }
 
@@ -239,37 +239,38 @@ class CoordinatorTest
     void groupsMembersAndBytesAreLimited() throws Exception
     {
         create("limited", 1);
-        final Host host = new Host(SMALL);
+        final Gateway gateway = new Gateway(SMALL);
         final JoinGroupRequestData large = Messages.join("large", "");
         large.protocols().find("range").setMetadata(new byte[4000]);
-        assertRejected(Errors.GROUP_MAX_SIZE_REACHED, () -> host.join(large));
-        assertEquals(List.of(), host.list());
+        assertRejected(Errors.GROUP_MAX_SIZE_REACHED, () -> gateway.join(large));
+        assertEquals(List.of(), gateway.list());
 
-        final Executable askForId = () -> host.call(active -> active.members.join(request(Messages.join("a", ""), 4)));
+        final Executable askForId = () -> gateway.call(active ->
+            active.members.join(request(Messages.join("a", ""), 4)));
         assertDoesNotThrow(askForId);
         assertDoesNotThrow(askForId);
         assertRejected(Errors.GROUP_MAX_SIZE_REACHED, askForId);
 
-        assertEquals(List.of(Errors.NONE), host.commit("b", "limited", 1));
-        assertEquals(List.of(Errors.GROUP_MAX_SIZE_REACHED), host.commit("c", "limited", 1));
+        assertEquals(List.of(Errors.NONE), gateway.commit("b", "limited", 1));
+        assertEquals(List.of(Errors.GROUP_MAX_SIZE_REACHED), gateway.commit("c", "limited", 1));
         assertTrue(warnings.get(0).contains("delete unused groups"), warnings::toString);
-        assertEquals(Errors.NONE, host.delete("b"));
-        assertEquals(List.of(Errors.NONE), host.commit("c", "limited", 1));
+        assertEquals(Errors.NONE, gateway.delete("b"));
+        assertEquals(List.of(Errors.NONE), gateway.commit("c", "limited", 1));
     }
 
     @Test
     void allGroupsShareOneBudget()
     {
-        final Host host = new Host(new GroupLimits(10, 10, 4096, 2000, Duration.ZERO));
-        host.stable("first");
-        assertRejected(Errors.GROUP_MAX_SIZE_REACHED, () -> host.stable("second"));
+        final Gateway gateway = new Gateway(new GroupLimits(10, 10, 4096, 2000, Duration.ZERO));
+        gateway.stable("first");
+        assertRejected(Errors.GROUP_MAX_SIZE_REACHED, () -> gateway.stable("second"));
     }
 
     @Test
     void theLargestGroupsAndCommitsAreStoredAndLoaded() throws Exception
     {
         create("large", 1);
-        final Host first = new Host(GroupLimits.DEFAULTS);
+        final Gateway first = new Gateway(GroupLimits.DEFAULTS);
         for (final String group : List.of("a", "b", "c"))
         {
             final JoinGroupRequestData data = Messages.join(group, "");
@@ -281,7 +282,7 @@ class CoordinatorTest
             LongStream.range(0, 200).mapToObj(offset -> Messages.offset(0, offset, text)).toList())));
 
         first.isChosen = false;
-        final Host second = new Host(GroupLimits.DEFAULTS);
+        final Gateway second = new Gateway(GroupLimits.DEFAULTS);
         assertEquals(List.of("a", "b", "c", "d"), second.list());
         final OffsetFetchResponsePartition stored = second
             .fetch(new OffsetFetchRequestData().setGroupId("d").setTopics(null)).topics().get(0).partitions().get(0);
@@ -292,18 +293,18 @@ class CoordinatorTest
     void manyConcurrentCommitsShareTransactions() throws Exception
     {
         create("busy", 1);
-        final Host host = new Host(GroupLimits.DEFAULTS);
-        assertEquals(List.of(Errors.NONE), host.commit("g", "busy", 0));
-        Futures.all(LongStream.rangeClosed(1, 300).mapToObj(offset -> host.coordinator.serve(active -> active.commits
+        final Gateway gateway = new Gateway(GroupLimits.DEFAULTS);
+        assertEquals(List.of(Errors.NONE), gateway.commit("g", "busy", 0));
+        Futures.all(LongStream.rangeClosed(1, 300).mapToObj(offset -> gateway.coordinator.serve(active -> active.commits
             .commit(request(Messages.commit("g", "busy", List.of(Messages.offset(0, offset, ""))), 9)))).toList())
             .join().forEach(response -> assertEquals(List.of(Errors.NONE), Messages.errorsOf(response)));
-        assertEquals(List.of(300L), host.offsets("g", "busy", 0));
+        assertEquals(List.of(300L), gateway.offsets("g", "busy", 0));
     }
 
     @Test
     void aWaitingJoinEndsWithTheTermAndAnIdleCoordinatorNoticesItsSuccessor() throws Exception
     {
-        final Host first = new Host(SMALL);
+        final Gateway first = new Gateway(SMALL);
         first.stable("g");
         final CompletableFuture<JoinGroupResponseData> waiting =
             first.coordinator.serve(active -> active.members.join(request(Messages.join("g", ""), 3)));
@@ -316,9 +317,9 @@ class CoordinatorTest
     void aDeposedCoordinatorReturnsNoOffsets() throws Exception
     {
         create("deposed", 1);
-        final Host host = new Host(SMALL);
-        host.commit("g", "deposed", 1);
-        assertRejected(Errors.NOT_COORDINATOR, () -> host.call(active -> active.term.call(this::depose)
+        final Gateway gateway = new Gateway(SMALL);
+        gateway.commit("g", "deposed", 1);
+        assertRejected(Errors.NOT_COORDINATOR, () -> gateway.call(active -> active.term.call(this::depose)
             .thenCompose(done -> active.fetches.fetch(request(Messages.fetch("g", "deposed", List.of(0)), 7)))));
     }
 
@@ -333,40 +334,40 @@ class CoordinatorTest
     {
         create("mine", 1);
         final Topic theirs = create("theirs", 1);
-        final Host host = new Host(GroupLimits.DEFAULTS);
-        host.commit("own", "mine", 1);
-        host.commit("own", "theirs", 2);
-        final JoinGroupResponseData other = host.stable("other");
+        final Gateway gateway = new Gateway(GroupLimits.DEFAULTS);
+        gateway.commit("own", "mine", 1);
+        gateway.commit("own", "theirs", 2);
+        final JoinGroupResponseData other = gateway.stable("other");
         access = (Access)Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{Access.class},
             (proxy, method, names) -> Set.of(List.of("own"), List.of("mine", "own")).contains(List.of(names)));
 
         for (final Executable request : List.<Executable>of(
-            () -> host.stable("other"),
-            () -> host.call(active -> active.members.sync(request(Messages.sync("other", other, Map.of()), 5))),
-            () -> host.call(active -> active.members.heartbeat(request(Messages.heartbeat("other", other), 4))),
-            () -> host.call(active ->
+            () -> gateway.stable("other"),
+            () -> gateway.call(active -> active.members.sync(request(Messages.sync("other", other, Map.of()), 5))),
+            () -> gateway.call(active -> active.members.heartbeat(request(Messages.heartbeat("other", other), 4))),
+            () -> gateway.call(active ->
                 active.members.leave(request(new LeaveGroupRequestData().setGroupId("other"), 5))),
-            () -> host.commit("other", "mine", 1),
-            () -> host.offsets("other", "mine", 0),
-            () -> host.call(active ->
+            () -> gateway.commit("other", "mine", 1),
+            () -> gateway.offsets("other", "mine", 0),
+            () -> gateway.call(active ->
                 active.deletions.deleteOffsets(request(Messages.deleteOffsets("other", "mine"), 0)))))
         {
             assertRejected(Errors.GROUP_AUTHORIZATION_FAILED, request);
         }
-        assertEquals(List.of("own"), host.list());
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED.code(), host.call(active -> active.descriptions.describe(
+        assertEquals(List.of("own"), gateway.list());
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED.code(), gateway.call(active -> active.descriptions.describe(
             request(new DescribeGroupsRequestData().setGroups(List.of("other")), 6))).groups().get(0).errorCode());
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, host.delete("other"));
-        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, host.delete("own"));
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, gateway.delete("other"));
+        assertEquals(Errors.GROUP_AUTHORIZATION_FAILED, gateway.delete("own"));
 
-        assertEquals(List.of(Errors.TOPIC_AUTHORIZATION_FAILED), host.commit("own", "theirs", 3));
-        assertEquals(List.of(Errors.TOPIC_AUTHORIZATION_FAILED), Messages.resultsOf(host.call(
+        assertEquals(List.of(Errors.TOPIC_AUTHORIZATION_FAILED), gateway.commit("own", "theirs", 3));
+        assertEquals(List.of(Errors.TOPIC_AUTHORIZATION_FAILED), Messages.resultsOf(gateway.call(
             active -> active.deletions.deleteOffsets(request(Messages.deleteOffsets("own", "theirs", 0), 0)))));
         assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED.code(),
-            host.fetch(Messages.fetch("own", "theirs", List.of(0))).topics().get(0).partitions().get(0).errorCode());
+            gateway.fetch(Messages.fetch("own", "theirs", List.of(0))).topics().get(0).partitions().get(0).errorCode());
         assertEquals(List.of(1L),
-            Messages.offsetsOf(host.fetch(new OffsetFetchRequestData().setGroupId("own").setTopics(null))));
-        host.stable("own", "mine", "theirs");
+            Messages.offsetsOf(gateway.fetch(new OffsetFetchRequestData().setGroupId("own").setTopics(null))));
+        gateway.stable("own", "mine", "theirs");
         assertEquals(List.of(), theirs.group("own").status().orElseThrow().consumers());
     }
 
@@ -374,33 +375,33 @@ class CoordinatorTest
     void offsetsFollowGrowthResetsRepairsAndDrops() throws Exception
     {
         final Topic topic = create("changing", 1);
-        final Host host = new Host(GroupLimits.DEFAULTS);
-        host.commit(Messages.commit("g", "changing", List.of(Messages.offset(0, 5, "five"))));
+        final Gateway gateway = new Gateway(GroupLimits.DEFAULTS);
+        gateway.commit(Messages.commit("g", "changing", List.of(Messages.offset(0, 5, "five"))));
         Topics.on(logs).increasePartitions("changing", 2).get();
-        assertEquals(List.of(5L, 0L), host.offsets("g", "changing", 0, 1));
+        assertEquals(List.of(5L, 0L), gateway.offsets("g", "changing", 0, 1));
         assertEquals(List.of(Errors.NONE),
-            host.commit(Messages.commit("g", "changing", List.of(Messages.offset(1, 7, "")))));
+            gateway.commit(Messages.commit("g", "changing", List.of(Messages.offset(1, 7, "")))));
 
         topic.producer(Codec.utf8()).send(ProducerRecord.of("k", "x").withPartition(0)).get();
         topic.group("g").reset(0, Start.beginning());
         final OffsetFetchResponsePartition reset =
-            host.fetch(Messages.fetch("g", "changing", List.of(0))).topics().get(0).partitions().get(0);
+            gateway.fetch(Messages.fetch("g", "changing", List.of(0))).topics().get(0).partitions().get(0);
         assertEquals("100", reset.committedOffset() + reset.metadata());
 
         logs.drop("changing/1").get();
         Topics.on(logs).repair("changing").get();
-        assertEquals(List.of(200L), host.offsets("g", "changing", 1));
-        host.commit("g", "changing", -1);
-        assertEquals(List.of(-1L), host.offsets("g", "changing", 0));
+        assertEquals(List.of(200L), gateway.offsets("g", "changing", 1));
+        gateway.commit("g", "changing", -1);
+        assertEquals(List.of(-1L), gateway.offsets("g", "changing", 0));
 
         Topics.on(logs).drop("changing").get();
-        host.call(active -> active.deletions.forgetDroppedTopics());
-        assertEquals(List.of(), host.fetch(new OffsetFetchRequestData().setGroupId("g").setTopics(null)).topics());
+        gateway.call(active -> active.deletions.forgetDroppedTopics());
+        assertEquals(List.of(), gateway.fetch(new OffsetFetchRequestData().setGroupId("g").setTopics(null)).topics());
         create("changing", 1);
-        KafkaCluster.await("a commit", () -> host.commit("g", "changing", 9).equals(List.of(Errors.NONE)));
-        assertEquals(List.of(9L, -1L), host.offsets("g", "changing", 0, 1));
+        KafkaCluster.await("a commit", () -> gateway.commit("g", "changing", 9).equals(List.of(Errors.NONE)));
+        assertEquals(List.of(9L, -1L), gateway.offsets("g", "changing", 0, 1));
         assertEquals(List.of(Errors.UNKNOWN_TOPIC_OR_PARTITION),
-            host.commit(Messages.commit("g", "changing", List.of(Messages.offset(1, 7, "")))));
+            gateway.commit(Messages.commit("g", "changing", List.of(Messages.offset(1, 7, "")))));
     }
 
     @Test
@@ -412,7 +413,7 @@ class CoordinatorTest
             TopicConsumer late = topic.consumer(ConsumerOptions.group("g"), Codec.utf8(), record -> {}))
         {
             // The native consumer is open, but joins only when it is polled.
-            new Host(GroupLimits.DEFAULTS).stable("g", "announced");
+            new Gateway(GroupLimits.DEFAULTS).stable("g", "announced");
             KafkaCluster.await("the key", () -> store.get(key).get().isPresent());
             store.leaseTable().end(store.get(key).get().orElseThrow().lease()).get();
             KafkaCluster.await("the key again", () -> store.get(key).get().isPresent());
@@ -426,19 +427,19 @@ class CoordinatorTest
     void onlyAGroupWithoutMembersAndOffsetsIsDeletedAfterAWhile() throws Exception
     {
         create("kept", 1);
-        final Host host = new Host(GroupLimits.DEFAULTS);
-        host.commit("offsets", "kept", 1);
-        host.stable("members");
-        final String id = host.stable("unused").memberId();
-        host.call(active ->
+        final Gateway gateway = new Gateway(GroupLimits.DEFAULTS);
+        gateway.commit("offsets", "kept", 1);
+        gateway.stable("members");
+        final String id = gateway.stable("unused").memberId();
+        gateway.call(active ->
             active.members.leave(request(new LeaveGroupRequestData().setGroupId("unused").setMemberId(id), 0)));
         for (final int minutes : List.of(5, 11))
         {
-            host.call(active ->
+            gateway.call(active ->
                 active.members.table().deleteUnused(System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes)));
-            assertEquals(minutes < 10, host.list().contains("unused"));
+            assertEquals(minutes < 10, gateway.list().contains("unused"));
         }
-        host.isChosen = false;
-        assertEquals(List.of("members", "offsets"), new Host(GroupLimits.DEFAULTS).list());
+        gateway.isChosen = false;
+        assertEquals(List.of("members", "offsets"), new Gateway(GroupLimits.DEFAULTS).list());
     }
 }

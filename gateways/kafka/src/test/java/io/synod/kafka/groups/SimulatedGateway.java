@@ -18,7 +18,7 @@ import io.synod.simulation.LogsHost;
 import io.synod.store.Store;
 
 /** The production coordinator in a simulated process. */
-final class SimulatedGateway implements CoordinatorHost
+final class SimulatedGateway implements CoordinatorContext
 {
     private static final GroupLimits LIMITS = new GroupLimits(10, 100, 64 << 10, 1 << 20, Duration.ZERO);
 

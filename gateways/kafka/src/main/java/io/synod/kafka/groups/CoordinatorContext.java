@@ -12,7 +12,7 @@ import io.synod.NamedLogs;
 import io.synod.store.Store;
 
 /** What a coordinator needs from its process, which is a gateway or a simulated one. No method blocks. */
-interface CoordinatorHost
+interface CoordinatorContext
 {
     /** Runs one task at a time. All state of the coordinator belongs to it. */
     ScheduledExecutorService executor();

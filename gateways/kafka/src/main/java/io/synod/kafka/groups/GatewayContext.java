@@ -21,9 +21,10 @@ import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.store.Store;
+import io.synod.support.Daemon;
 
 /** Runs the coordinator of a real gateway, on one thread. */
-final class GatewayHost implements CoordinatorHost
+final class GatewayContext implements CoordinatorContext
 {
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_WARNINGS = 20;
@@ -32,16 +33,12 @@ final class GatewayHost implements CoordinatorHost
     private final Brokers brokers;
     private final Leaders leaders;
     private final CompletableFuture<Void> registered;
-    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, task ->
-    {
-        final Thread thread = new Thread(task, "synod-kafka-groups");
-        thread.setDaemon(true);
-        return thread;
-    }, new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
+        1, new Daemon("synod-kafka-groups"), new ThreadPoolExecutor.DiscardPolicy());
     private final Set<String> warnings = new HashSet<>();
     private long warningsSinceNs = System.nanoTime();
 
-    GatewayHost(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
+    GatewayContext(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
     {
         this.logs = logs;
         this.brokers = brokers;
