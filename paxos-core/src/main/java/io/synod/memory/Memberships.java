@@ -12,7 +12,7 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
 
-/** Creates memberships with incarnations, for tests. */
+/** Creates memberships for tests, with a made-up incarnation (identity of a data directory) for each member. */
 public final class Memberships
 {
     private Memberships()
@@ -25,7 +25,7 @@ public final class Memberships
         return 1000L + memberId;
     }
 
-    /** Digests of first incarnations. */
+    /** Returns {@link #digestOf} for every member id. */
     public static long[] digests()
     {
         final long[] digests = new long[Long.SIZE];

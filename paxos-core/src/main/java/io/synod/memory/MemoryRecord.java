@@ -11,8 +11,8 @@ import io.synod.protocol.Entry;
  * An immutable record of a {@link MemoryJournal}.
  *
  * @param slot      the entry's slot, or for a decided mark, the last decided slot.
- * @param chainFrom the first slot of the stream.
- * @param recoveryEnd     the last recovered slot.
+ * @param chainFrom   the first slot that the leader sent to this member in sequence.
+ * @param recoveryEnd the last slot that the leader recovered from earlier ballots.
  */
 public record MemoryRecord(
     Type type,

@@ -13,7 +13,10 @@ public final class AcceptorState extends LogExtent
     private long chainFrom;
     private long timeNs;
 
-    /** Sets the promised ballot, and the chain's ballot, first slot (at least 1) and last slot. */
+    /**
+     * Sets the promised ballot, and the ballot, first slot (at least 1) and last slot of the chain: the consecutive
+     * slots that the acceptor has accepted at one ballot.
+     */
     public AcceptorState chain(
         final long newPromisedBallot, final long newChainBallot, final long newChainFrom, final long newAcceptedThrough)
     {
@@ -24,7 +27,7 @@ public final class AcceptorState extends LogExtent
         return this;
     }
 
-    /** Sets the slot up to which this member holds all decided entries, and the replicated time of that slot. */
+    /** Sets the slot up to which this member has all decided entries, and the replicated time of that slot. */
     public AcceptorState decided(final long newDecidedThrough, final long newTimeNs)
     {
         decidedThrough = newDecidedThrough;

@@ -8,7 +8,7 @@ import io.synod.protocol.PromisePart;
 /**
  * Receives messages from peers. Each method mirrors one of {@link Outbox}: {@code onAccept} gets the arguments of
  * {@link Outbox#sendAccept}, and so on. {@code from} is the sender; the transport has verified that the message comes
- * from that member's current incarnation. Object arguments are valid only during the call.
+ * from that member's current incarnation (data directory). Object arguments are valid only during the call.
  */
 public interface Inbox
 {

@@ -9,9 +9,9 @@ import io.synod.protocol.Entry;
  * A member's persistent state: an append-only sequence of records, and an index from slots to records. Only the replica
  * thread writes to it.
  * <p>
- * A record can be read as soon as it is appended. It is <em>durable</em> once the host calls {@code Replica.onDurable}
- * with a position at or after the end of the record. Each append returns that end position, or {@link #FULL}, and does
- * not retain its arguments.
+ * A record can be read as soon as it is appended. It is <em>durable</em> once the replica's caller invokes {@code
+ * Replica.onDurable} with a position at or after the end of the record. Each append returns that end position, or
+ * {@link #FULL}, and does not retain its arguments.
  */
 public interface Journal extends JournalRecords
 {
@@ -58,8 +58,8 @@ public interface Journal extends JournalRecords
     long closeBody(long chainFrom, long recoveryEnd, Entry entry);
 
     /**
-     * Appends an accepted entry with its body. {@code chainFrom} is the first slot of the leader's stream to this
-     * member, and {@code recoveryEnd} is the last slot that the leader recovered.
+     * Appends an accepted entry with its body. {@code chainFrom} and {@code recoveryEnd} are as in {@link
+     * Outbox#sendAccept}.
      */
     long appendAccept(long chainFrom, long recoveryEnd, Entry entry);
 
@@ -77,14 +77,15 @@ public interface Journal extends JournalRecords
     long appendDecidedMark(long decidedThrough);
 
     /**
-     * Appends a checkpoint of the acceptor, so that earlier records can be deleted later. It is also a decided mark.
+     * Appends a checkpoint of the acceptor, so that earlier records can be deleted later. It also serves as an
+     * {@linkplain #appendDecidedMark decided mark}.
      */
     long appendState(AcceptorState state);
 
     /** Whether the newest segment has no checkpoint of the acceptor yet. Stays true until {@link #appendState}. */
     boolean isStateDue();
 
-    /** Whether only the space reserved for promises and snapshots is left. Optional marks are then skipped. */
+    /** Whether only the space reserved for promises and snapshots is left. Optional decided marks are then skipped. */
     default boolean isNearlyFull()
     {
         return false;

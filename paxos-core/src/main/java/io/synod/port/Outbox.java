@@ -22,24 +22,26 @@ public interface Outbox
     boolean sendPromise(int to, long ballot, PromisePart part);
 
     /**
-     * Phase 2a: an entry for a slot. {@code chainFrom} is the first slot of the stream to this peer, and {@code
-     * recoveryEnd} is the last slot that this ballot recovered.
+     * Phase 2a: an entry for a slot. The leader sends each peer a <em>stream</em> of consecutive slots. {@code
+     * chainFrom} is the first slot of that stream; all earlier slots are decided. {@code recoveryEnd} is the last slot
+     * that the leader recovered from earlier ballots and proposes again.
      */
     boolean sendAccept(int to, long ballot, long chainFrom, long recoveryEnd, long decidedThrough, Entry entry);
 
     /**
      * Like {@link #sendAccept}, for a recovered slot whose value the peer already has. Only the entry's slot, origin
-     * and checksum are sent.
+     * ballot and checksum are sent.
      */
     boolean sendReAccept(int to, long ballot, long chainFrom, long recoveryEnd, long decidedThrough, Entry entry);
 
-    /** Phase 2b: the chain of a ballot is accepted and durable up to a slot. */
+    /** Phase 2b: this member has durably accepted the leader's stream up to a slot. */
     boolean sendAccepted(int to, long ballot, long acceptedThrough);
 
     /**
      * Reports to a leader which slot this member needs next. Sent after an out-of-order accept, and while recovered
-     * slots are staged. {@code Slot.NONE} means that this member has nothing from the stream. {@code isReport} marks a
-     * response to staged entries only, which does not indicate a loss.
+     * slots are staged (stored, but not accepted until slot {@code recoveryEnd} arrives). {@code Slot.NONE} means that
+     * this member has nothing from the stream. {@code isReport} marks a response to staged entries only, which does not
+     * indicate a loss.
      */
     boolean sendGap(int to, long ballot, long expectedSlot, boolean isReport);
 

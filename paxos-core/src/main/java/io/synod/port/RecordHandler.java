@@ -4,10 +4,7 @@ package io.synod.port;
 /** Receives a journal's records during replay at startup, one call per record, in append order. */
 public interface RecordHandler
 {
-    /**
-     * An accept or re-accept. {@code chainFrom} is the first slot of the leader's stream to this member, and
-     * {@code recoveryEnd} is the last slot that the ballot recovered.
-     */
+    /** An accept or re-accept. {@code chainFrom} and {@code recoveryEnd} are as in {@link Outbox#sendAccept}. */
     void onAcceptRecord(long ballot, long slot, long chainFrom, long recoveryEnd);
 
     /** An entry that a peer knew to be decided, with the ballot at which that peer had accepted it. */

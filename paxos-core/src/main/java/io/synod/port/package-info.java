@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The interfaces between the core and its host. The replica calls {@link io.synod.port.Journal} to store and
- * {@link io.synod.port.Outbox} to send; neither may call back. The host calls {@link io.synod.port.Inbox}.
+ * The interfaces between the core and the code that runs it. The replica calls {@link io.synod.port.Journal} to store
+ * and {@link io.synod.port.Outbox} to send; neither may call back. The transport calls {@link io.synod.port.Inbox}.
  *
  * <pre>
  *   Replica --- append, read ---&gt; Journal  --- durable position (an input, later) ---&gt; Replica

@@ -7,7 +7,7 @@ import io.synod.annotation.Internal;
 @Internal
 public final class EntryKind
 {
-    /** Only in a promise: the slot holds an entry, but its body is damaged. */
+    /** Only in a promise: the slot has an entry, but its body is damaged. */
     public static final byte FAULTY = 0;
 
     /** A batch of commands. */
@@ -29,8 +29,8 @@ public final class EntryKind
     public static final byte SUBSCRIPTION = 6;
 
     /**
-     * The first entry that a cluster decides after it was restored from a backup. State machines then continue with
-     * numbers that were never issued before. Members of the first release reject it.
+     * The first entry that a cluster decides after it was restored from a backup. State machines then skip ahead in the
+     * numbers that they issue, such as fencing tokens, so that none repeats. Members of the first release reject it.
      */
     public static final byte RESTORED = 7;
 

@@ -33,7 +33,7 @@ public final class Heartbeat extends LogExtent
     /**
      * Sets the sender's view of the leader and of its links.
      *
-     * @param newPromisedBallot  the highest ballot that it has promised.
+     * @param newPromisedBallot the highest ballot that the sender has promised.
      * @param newLeaderBallot    the ballot that it follows or leads at, or {@link Ballot#NONE}.
      * @param newHeard           the {@link MemberSet} heard from within the leader timeout, including the sender.
      * @param newLeaderAlive     whether it considers its leader alive, or an election to be in progress.
@@ -54,7 +54,7 @@ public final class Heartbeat extends LogExtent
         return this;
     }
 
-    /** Sets the sender's log position: its chain's ballot and last slot, and its last decided slot. */
+    /** Sets the sender's log position; see {@link LogExtent}. */
     public Heartbeat log(final long newChainBallot, final long newAcceptedThrough, final long newDecidedThrough)
     {
         chainBallot = newChainBallot;

@@ -24,9 +24,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+-------+- - - - - -+- - - - - - -+
  *                   8       10      11      12
  * </pre>
- * The digest identifies the member's incarnation. The rank is 0 if the member's own {@code priority} option applies,
- * and otherwise one more than the priority that an operator assigned. The plan is 1 for a learner that will be promoted
- * once it has caught up, and otherwise 0. The address is ASCII. The core ignores the address and the plan.
+ * The digest identifies the member's incarnation (data directory). The rank is 0 if the member's own {@code priority}
+ * option applies, and otherwise one more than the priority that an operator assigned. The plan is 1 for a learner that
+ * will be promoted once it has caught up, and otherwise 0. The address is ASCII. The core ignores the address and the
+ * plan.
  */
 @Internal
 public final class MembershipDescriptor

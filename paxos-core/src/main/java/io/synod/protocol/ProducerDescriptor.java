@@ -17,8 +17,9 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   | epoch | instance | epochStart | lastNumber | expiryNs | name | owner | runs | zeros | runs, name, owner, zeros
  *   +-------+----------+------------+------------+----------+------+-------+------+-------+- - - - - - - - - - - - -+
  * </pre>
- * The three bytes from offset 40 are the lengths of the two ASCII texts and the number of runs. A run is
- * {@code firstNumber(8) firstSequence(8)}, and ends before the next run or with {@code lastNumber}.
+ * The three bytes from offset 40 are the lengths of the two ASCII texts and the number of runs. A run maps consecutive
+ * numbers of the producer's commands to consecutive sequences in the log. It is {@code firstNumber(8)
+ * firstSequence(8)}, and ends before the next run or with {@code lastNumber}.
  */
 @Internal
 public final class ProducerDescriptor

@@ -30,7 +30,7 @@ public final class PromisePart extends LogExtent
     /**
      * Starts a new part without headers.
      *
-     * @param newChainFrom       the first slot of the acceptor's chain.
+     * @param newChainFrom the first slot of the acceptor's chain; see {@link LogExtent}.
      * @param newAcceptedThrough the last slot of that chain.
      * @param newDecidedThrough  the last slot up to which the acceptor has all decided entries.
      * @param newFirstSlotKept   the first slot that is not truncated.

@@ -45,7 +45,7 @@ public final class Pulse
         return revocations;
     }
 
-    /** Adds a revocation. */
+    /** Adds a revocation: a notice that pulses no longer repeat the heartbeats that a log has sent so far. */
     public Pulse revoke(final int logId)
     {
         revoked[(int)(revocations++ % MAX_REVOKED)] = logId;

@@ -31,8 +31,8 @@ public final class SlotSearch
      */
     public long last(final long fromSlot, final long throughSlot)
     {
-        final boolean isFoundLeft = found >= fromSlot && found <= throughSlot && condition.holdsFor(found);
-        long from = isFoundLeft ? found + 1 : fromSlot;
+        final boolean isFoundValid = found >= fromSlot && found <= throughSlot && condition.holdsFor(found);
+        long from = isFoundValid ? found + 1 : fromSlot;
         long limit = throughSlot + 1;
         for (long step = 1; from < limit && from + step <= limit && condition.holdsFor(from + step - 1); step *= 2)
         {

@@ -5,11 +5,11 @@
  * <pre>
  *   ballot  = round &lt;&lt; 8 | memberId          the only ordering of leaders
  *   slot    = place in the replicated log     1, 2, 3, ...
- *   entry   = slot + ballot + kind + batch    what one slot holds
+ *   entry   = slot + ballot + kind + batch    the contents of one slot
  *   command = a client's opaque bytes         numbered by sequence 1, 2, 3, ...
  *   members = bits of a long                  MemberSet: bit i is member i
  *
- *   accepted   an acceptor has the entry in its chain, durably
+ *   accepted   an acceptor has stored the entry durably, as its vote at a ballot
  *   decided    this member knows that a phase-2 quorum has it
  * </pre>
  *

@@ -26,7 +26,7 @@ public final class Group
     private long fromSlot = Slot.NONE;
     private long leaving;
 
-    /** Creates a group that knows only its members' ids, not their incarnations or addresses. */
+    /** Creates a group that knows only its members' ids, not their incarnations (data directories) or addresses. */
     public Group(final Membership membership)
     {
         this.membership = membership;
@@ -39,7 +39,7 @@ public final class Group
      */
     public Group(final DirectBuffer description, final long fromSlot)
     {
-        take(description, 0, description.capacity());
+        replaceWith(description, 0, description.capacity());
         this.fromSlot = fromSlot;
     }
 
@@ -53,7 +53,7 @@ public final class Group
         {
             final long before = membership.members();
             final long[] digestsBefore = digests;
-            take(entry.buffer(), entry.offset(), entry.length());
+            replaceWith(entry.buffer(), entry.offset(), entry.length());
             fromSlot = entry.slot();
             leaving = before & ~membership.members();
             for (int id = MemberSet.first(leaving); id != MemberSet.NOBODY; id = MemberSet.next(leaving, id))
@@ -71,13 +71,13 @@ public final class Group
     {
         if (newDescription.capacity() > 0 && MembershipDescriptor.epoch(newDescription, 0) > membership.epoch())
         {
-            take(newDescription, 0, newDescription.capacity());
+            replaceWith(newDescription, 0, newDescription.capacity());
             fromSlot = slot;
             leaving = MemberSet.EMPTY;
         }
     }
 
-    private void take(final DirectBuffer buffer, final int offset, final int length)
+    private void replaceWith(final DirectBuffer buffer, final int offset, final int length)
     {
         final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
         copy.putBytes(0, buffer, offset, length);

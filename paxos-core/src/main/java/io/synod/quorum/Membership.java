@@ -83,18 +83,18 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
      * Each phase-1 quorum of this membership must intersect each phase-2 quorum of the next, so that a candidate that
      * knows only this one discovers the next before it can undo its decisions. Each phase-1 quorum of the next must
      * intersect each phase-2 quorum of this one, so that a candidate learns of the last leader before the change, and
-     * recovers nothing from an older leader's chain.
+     * recovers no entries that only an older leader proposed.
      *
      * @param next a proposed successor of this membership.
      * @return false if two such quorums could be disjoint.
      */
     public boolean meets(final Membership next)
     {
-        return doMeet(quorum.phase1(), next, next.quorum.phase2()) &&
-            doMeet(quorum.phase2(), next, next.quorum.phase1());
+        return mustIntersect(quorum.phase1(), next, next.quorum.phase2()) &&
+            mustIntersect(quorum.phase2(), next, next.quorum.phase1());
     }
 
-    private boolean doMeet(final int size, final Membership next, final int nextSize)
+    private boolean mustIntersect(final int size, final Membership next, final int nextSize)
     {
         final long common = voters & next.voters;
         // To minimize the overlap, each quorum first uses the voters that the other membership lacks.

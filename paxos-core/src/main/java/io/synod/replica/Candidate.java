@@ -10,16 +10,17 @@ import io.synod.role.Campaign;
 import io.synod.role.FetchTimer;
 
 /**
- * The candidate role. It asks the voters for promises, and then accepts the recovered values into its own journal, in
- * order. It has won once the last value is stored. {@link Campaign} tracks the promises and the values.
+ * The candidate role. It asks the voters for promises, which report the values that earlier ballots may have chosen. It
+ * then accepts these <em>recovered</em> values into its own journal, in order, and has won once the last one (the
+ * <em>recovery end</em>) is stored. {@link Campaign} tracks the promises and the values.
  */
 final class Candidate extends ReplicaPart
 {
     private static final int RECOVERED_PER_STEP = 64;
 
     /**
-     * How many lost fetches of one slot from a reachable peer a campaign tolerates, within at most
-     * {@code MAX_FETCH_TIMEOUTS} timeouts. One fetch may take longer than a timeout, and a new campaign would have to
+     * How many lost fetches of one slot from a reachable peer a campaign tolerates, within at most {@code
+     * MAX_FETCH_TIMEOUTS} campaign timeouts. One fetch may take longer than a timeout, and a new campaign would have to
      * fetch all bodies again.
      */
     private static final int TOLERATED_LOSSES = 3;
@@ -71,7 +72,7 @@ final class Candidate extends ReplicaPart
 
     void end()
     {
-        fetchTimer.cutShort(outbox, campaign.nextSlot(), fetchLimit, MemberSet.NOBODY, step.nowNs());
+        fetchTimer.cancelRest(outbox, campaign.nextSlot(), fetchLimit, MemberSet.NOBODY, step.nowNs());
         campaign.end();
     }
 
@@ -168,7 +169,7 @@ final class Candidate extends ReplicaPart
         return workCount;
     }
 
-    /** How long a campaign may go without progress. */
+    /** How long a campaign may run without progress. */
     private long timeoutNs()
     {
         // A missed slot is about to be fetched again.
@@ -272,13 +273,13 @@ final class Candidate extends ReplicaPart
         {
             return 0;
         }
-        fetchTimer.cutShort(outbox, campaign.nextSlot(), fetchLimit, lastHolder, step.nowNs());
+        fetchTimer.cancelRest(outbox, campaign.nextSlot(), fetchLimit, lastHolder, step.nowNs());
         fetchLimit = slotLimit;
         fetchTimer.onAsked(lastHolder, holders, !isAnswered, step.nowNs());
         return 1;
     }
 
-    /** Asks the same peer again if it responded, and otherwise the next one in turn. */
+    /** Returns the last peer asked if it responded, and otherwise the next peer that has the value. */
     private int chooseHolder(final long holders, final boolean hasAnswered)
     {
         return hasAnswered && MemberSet.contains(holders, lastHolder) ?

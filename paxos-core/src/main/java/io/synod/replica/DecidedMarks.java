@@ -48,7 +48,7 @@ final class DecidedMarks
         markedThrough = learner.decidedThrough();
     }
 
-    /** Notes that the record that ends at {@code position} marks the log as decided through {@code slot}. */
+    /** Records that the journal record that ends at {@code position} marks the log as decided through {@code slot}. */
     void onDecided(final long slot, final long position)
     {
         if (markedThrough < group.fromSlot() && slot >= group.fromSlot())

@@ -10,7 +10,7 @@ final class DiskWatch
     private final long limitNs;
     private long durablePosition;
     private long sinceNs;
-    private boolean isExcused;
+    private boolean hasDiscountedPause;
 
     DiskWatch(final long limitNs)
     {
@@ -23,7 +23,7 @@ final class DiskWatch
         {
             durablePosition = durablePositionNow;
             sinceNs = nowNs;
-            isExcused = false;
+            hasDiscountedPause = false;
         }
     }
 
@@ -33,10 +33,10 @@ final class DiskWatch
      */
     void onPause(final long pauseNs)
     {
-        if (!isExcused)
+        if (!hasDiscountedPause)
         {
             sinceNs += pauseNs;
-            isExcused = true;
+            hasDiscountedPause = true;
         }
     }
 

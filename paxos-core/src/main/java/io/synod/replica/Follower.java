@@ -10,7 +10,12 @@ import io.synod.role.Acceptor;
 import io.synod.role.CatchUp;
 import io.synod.role.EarlyEntries;
 
-/** The follower role: promises, accepts, learns what is decided, and fetches the decided slots that it lacks. */
+/**
+ * The follower role: promises, accepts, learns what is decided, and fetches the decided slots that it lacks. The leader
+ * sends it a <em>stream</em> of consecutive slots, from {@code streamFrom} on, which the {@link Acceptor} stores as its
+ * <em>chain</em>. Missing slots before the chain are a <em>hole</em>, which any peer can fill. {@code recoveryEnd} is
+ * the last slot that the leader recovered from earlier ballots.
+ */
 final class Follower extends ReplicaPart
 {
     private final Acceptor acceptor;
@@ -19,7 +24,7 @@ final class Follower extends ReplicaPart
 
     /** The ballot whose leader must be sent a {@code gap} message; {@code NONE} if none is due. */
     private long gapBallot = Ballot.NONE;
-    /** Whether an entry was out of order since the last gap was sent. If not, the next gap is only a report. */
+    /** Whether an entry was out of order since the last gap was sent. If not, the next gap only reports progress. */
     private boolean hasMissed;
 
     Follower(final ReplicaPart replica)
@@ -144,9 +149,9 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Called before {@link #links} processes a heartbeat. A leader that has just stepped down without reporting a lost
-     * leader has deferred to a candidate. This member defers too, because a distant candidate's prepare arrives later
-     * than this heartbeat.
+     * Called before {@link #links} processes a heartbeat. If the leader has just stepped down but does not report that
+     * the cluster lacks a leader, it is waiting for a candidate to win. This member then delays its own campaign too,
+     * because a distant candidate's prepare arrives later than this heartbeat.
      */
     void deferToSuccessor(final int from, final Heartbeat heartbeat)
     {
@@ -199,13 +204,13 @@ final class Follower extends ReplicaPart
 
     /**
      * Handles a fetch. If it comes from the candidate that has this member's promise, that campaign is still in
-     * progress.
+     * progress, so this member delays its own.
      */
     void onFetch(final int from)
     {
         final boolean isPromised = Ballot.memberId(acceptor.promisedBallot()) == from &&
             acceptor.chainBallot() < acceptor.promisedBallot();
-        if (isPromised && links.saysLeaderAlive(from))
+        if (isPromised && links.reportsLeaderAlive(from))
         {
             // A candidate sets this flag while it campaigns. One that has given up, and is only catching up, does not.
             deferTo(from);
@@ -246,7 +251,7 @@ final class Follower extends ReplicaPart
     /** Fetches missing decided slots, unless the journal is full: it would then fetch the same slots forever. */
     int fetchMissing()
     {
-        if (room.isLacking())
+        if (space.isLacking())
         {
             return 0;
         }
@@ -294,7 +299,8 @@ final class Follower extends ReplicaPart
     {
         if (isStored && acceptor.chainBallot() != ballot)
         {
-            // A staged entry cannot be acknowledged yet, but the leader needs a report before it sends more slots.
+            // The entry is only staged until the recovery end arrives. It cannot be acknowledged yet, but the leader
+            // needs a report before it sends more slots.
             gapBallot = ballot;
         }
     }

@@ -12,7 +12,7 @@ import io.synod.role.StandingLinks;
 /**
  * Sends heartbeats to each peer: at intervals, immediately when this member's role changes, and from a leader also when
  * it has decided slots that no accept has announced. With {@link StandingLinks}, it omits heartbeats that the peer
- * already has.
+ * already has, and node-wide <em>pulses</em> repeat them instead.
  */
 final class Heartbeats extends ReplicaPart
 {
@@ -27,8 +27,8 @@ final class Heartbeats extends ReplicaPart
     private long due;
     /** The log's {@code decidedThrough} in the previous duty cycle. */
     private long decidedThrough;
-    private boolean wasHelping;
-    private boolean hadLost;
+    private boolean wasDeferring;
+    private boolean hadLostLeader;
     private boolean isApplicationReady = true;
     private Role lastRole = Role.FOLLOWER;
     /** Null if every heartbeat is sent. */
@@ -112,8 +112,8 @@ final class Heartbeats extends ReplicaPart
     }
 
     /**
-     * Adds the serials to the heartbeat, and returns whether the peer needs it. A former member gets heartbeats only
-     * while it is heard.
+     * Adds the serial numbers of {@link StandingLinks} to the heartbeat, and returns whether the peer needs the
+     * heartbeat. A former member gets heartbeats only while this member hears from it.
      */
     private boolean isNeededBy(final int peer)
     {
@@ -127,7 +127,7 @@ final class Heartbeats extends ReplicaPart
         due |= standing.overdue(step.nowNs()) & links.heard(step.nowNs());
         if (group.epoch() != standingEpoch)
         {
-            // Former peers get no more heartbeats, so pulses must not repeat the last one for ever.
+            // Former peers get no more heartbeats, so pulses must not repeat the last one forever.
             standingEpoch = group.epoch();
             standing.revoke();
         }
@@ -137,18 +137,19 @@ final class Heartbeats extends ReplicaPart
     int work()
     {
         final long nowNs = step.nowNs();
-        final boolean isHelping = elector.hasJustHelped(nowNs);
-        final boolean hasLost = memberRole.role() == Role.FOLLOWER && !elector.isLeaderAlive(nowNs);
-        if (nowNs >= nextNs || memberRole.role() != lastRole || isHelping != wasHelping || hasLost && !hadLost)
+        final boolean isDeferring = elector.hasJustDeferred(nowNs);
+        final boolean hasLostLeader = memberRole.role() == Role.FOLLOWER && !elector.isLeaderAlive(nowNs);
+        if (nowNs >= nextNs || memberRole.role() != lastRole || isDeferring != wasDeferring || hasLostLeader &&
+            !hadLostLeader)
         {
             // Report changes immediately: a member campaigns only when enough others report that they have lost the
             // leader.
             lastRole = memberRole.role();
-            wasHelping = isHelping;
+            wasDeferring = isDeferring;
             nextNs = nowNs + intervalNs;
             due = group.peersOf(memberId);
         }
-        hadLost = hasLost;
+        hadLostLeader = hasLostLeader;
         if (standing != null)
         {
             workStanding();
@@ -185,8 +186,8 @@ final class Heartbeats extends ReplicaPart
     }
 
     /**
-     * Schedules heartbeats for the peers that have not been sent the latest decisions. Only decisions of the previous
-     * duty cycle count, so that the accept of a new command can carry them instead.
+     * Schedules heartbeats for the peers that have not been sent the latest decisions. A decision waits for one duty
+     * cycle first, so that the accept of a new command can carry it instead.
      */
     private void addUnsent()
     {
@@ -262,7 +263,7 @@ final class Heartbeats extends ReplicaPart
     {
         final long nowNs = step.nowNs();
         final boolean isLeader = memberRole.role() == Role.LEADER;
-        final boolean isElecting = memberRole.role() == Role.CANDIDATE || elector.hasJustHelped(nowNs);
+        final boolean isElecting = memberRole.role() == Role.CANDIDATE || elector.hasJustDeferred(nowNs);
         final boolean isQuorumConnected = isLeader ?
             elector.isQuorumConnectedLeader(nowNs) : elector.isQuorumConnectedCandidate(nowNs);
         heartbeat.links(
@@ -274,6 +275,6 @@ final class Heartbeats extends ReplicaPart
         heartbeat.reads(isLeader ? reads.current() : 0, isLeader ? 0 : answeredRound)
             .decisionDelay(lease.durationNs())
             .priority(priority())
-            .lacksRoom(room.isLacking());
+            .lacksRoom(space.isLacking());
     }
 }

@@ -6,8 +6,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 
 /**
- * Computes how long a replica with standing heartbeats can sleep. The decision is local, so peers need not agree. Any
- * input, or a change in a node's pulses, wakes the replica ({@code docs/internals/idle-logs.md}).
+ * Computes how long a replica can sleep if node-wide pulses replace its unchanged heartbeats. The decision is local, so
+ * peers need not agree. Any input, or a change in a node's pulses, wakes the replica ({@code
+ * docs/internals/idle-logs.md}).
  */
 final class IdleDeadline extends ReplicaPart
 {
@@ -26,7 +27,7 @@ final class IdleDeadline extends ReplicaPart
 
     long restNs()
     {
-        if (isLogBusy() || isElecting() || farewell.isRemoved())
+        if (isLogBusy() || isElecting() || removal.isRemoved())
         {
             return 0;
         }
@@ -36,20 +37,20 @@ final class IdleDeadline extends ReplicaPart
             return 0;
         }
         final boolean isUnmarked = log.marks.markedThrough() < log.decidedThrough();
-        final long logNs = isUnmarked || room.isFull() ? config.timing().leaderTimeoutNs() : Replica.UNTIL_WOKEN;
+        final long logNs = isUnmarked || space.isFull() ? config.timing().leaderTimeoutNs() : Replica.UNTIL_WOKEN;
         return Math.min(Math.min(roleNs, logNs), heartbeats.restNs());
     }
 
     private boolean isLogBusy()
     {
         final boolean isBehind = links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
-        return log.gate.isWaiting() || (room.isLacking() ? !room.isFull() : isBehind);
+        return log.gate.isWaiting() || (space.isLacking() ? !space.isFull() : isBehind);
     }
 
     private boolean isElecting()
     {
         final long nowNs = step.nowNs();
-        return memberRole.role() == Role.CANDIDATE || elector.hasJustHelped(nowNs) || hearsOutdatedLeader() ||
+        return memberRole.role() == Role.CANDIDATE || elector.hasJustDeferred(nowNs) || hearsOutdatedLeader() ||
             memberRole.isLeader() && !elector.isLeaderAlive(nowNs);
     }
 

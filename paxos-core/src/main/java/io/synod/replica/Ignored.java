@@ -21,7 +21,7 @@ public enum Ignored
     GATE_FULL,
     /** An entry that is stored here already. */
     DUPLICATE,
-    /** An entry that does not continue the stream, or a value that is missing here. */
+    /** An accept that arrived out of order, or a re-accept of a value that this member lacks. */
     GAP,
     /** A fetched entry that is not the next one that this member needs. */
     UNWANTED_FILL,

@@ -20,7 +20,11 @@ import io.synod.session.Claimant;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerTable;
 
-/** The leader role for one ballot: proposes, replicates and decides entries, and transfers leadership. */
+/**
+ * The leader role for one ballot: proposes, replicates and decides entries, and transfers leadership. Its
+ * <em>chain</em> is the slots that it has proposed at this ballot: first those recovered from earlier ballots, up to
+ * the <em>recovery end</em>, and then new ones. It sends them to each peer in order, as a <em>stream</em>.
+ */
 final class Leader extends ReplicaPart
 {
     private final Limits limits;
@@ -136,7 +140,7 @@ final class Leader extends ReplicaPart
             return known != 0 ? known : Proposal.WINDOW_FULL;
         }
         final long result = proposer.offer(sessionId, requestId, buffer, offset, length, step.timeNs());
-        return result == Proposal.JOURNAL_FULL ? refusalWithoutRoom() : result;
+        return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
     long offerAll(
@@ -165,11 +169,13 @@ final class Leader extends ReplicaPart
         final long refusal = refusal(proposer.openLength() + (int)bytes);
         final long result = refusal != 0 ? refusal :
             proposer.offerAll(sessionId, firstRequestId, list, offset, length, step.timeNs());
-        return result == Proposal.JOURNAL_FULL ? refusalWithoutRoom() : result;
+        return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
-    /** Returns the code for a lack of journal space. If that may be temporary, it is back pressure, not a full disk. */
-    private long refusalWithoutRoom()
+    /**
+     * Returns the code for a lack of journal space: back pressure while the lack may be temporary, else a full disk.
+     */
+    private long refusalForNoSpace()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
     }
@@ -182,8 +188,8 @@ final class Leader extends ReplicaPart
     }
 
     /**
-     * Opens a producer's session. It first closes the producer's previous session, which fences that session and makes
-     * the last number exact.
+     * Opens a producer's session. It first closes the producer's previous session, which fences that session and fixes
+     * the number of the producer's last command.
      */
     long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
     {
@@ -268,17 +274,17 @@ final class Leader extends ReplicaPart
     }
 
     /**
-     * Proposes this ballot's first new entry. Once that is decided, so are all earlier slots. It waits for capacity in
-     * the window, so that rapid leader changes do not pile up undecided slots.
+     * Proposes this ballot's first new entry. Once that is decided, so are all earlier slots. The entry waits for
+     * capacity in the window, so that rapid leader changes do not pile up undecided slots.
      */
     private void proposeFirst()
     {
-        final byte kind = isBehindBackup() ? EntryKind.RESTORED : EntryKind.NO_OP;
-        isFirstDue = lackOfRoom(0) != 0 ||
+        final byte kind = isFirstAfterBackup() ? EntryKind.RESTORED : EntryKind.NO_OP;
+        isFirstDue = backPressure(0) != 0 ||
             propose(proposer.makeEmpty(pipeline.nextSlot(), kind, step.timeNs())) < 0;
     }
 
-    private boolean isBehindBackup()
+    private boolean isFirstAfterBackup()
     {
         return pipeline.nextSlot() == restoredSlot;
     }
@@ -286,7 +292,7 @@ final class Leader extends ReplicaPart
     /** Whether other proposals must wait, so that the first slot after a backup gets the {@code RESTORED} entry. */
     private boolean isRestoredDue()
     {
-        return isFirstDue && isBehindBackup();
+        return isFirstDue && isFirstAfterBackup();
     }
 
     /**
@@ -394,7 +400,7 @@ final class Leader extends ReplicaPart
     /** Returns how long this leader can sleep; see {@link Replica#restNs}. */
     long restNs()
     {
-        final boolean isProposing = isFirstDue && !room.isFull() || proposer.isOpen() ||
+        final boolean isProposing = isFirstDue && !space.isFull() || proposer.isOpen() ||
             pipeline.decidedThrough() < pipeline.proposedThrough();
         return isProposing || handOver.isActive() || !streams.isDrained(pipeline) ? 0 : preference.restNs();
     }
@@ -402,7 +408,7 @@ final class Leader extends ReplicaPart
     /** Whether clients must wait until space is freed on this member's disk, because no other member can take over. */
     boolean isJournalFull()
     {
-        return room.isFull() && !(handOver.isActive() && successor.isFirstTry());
+        return space.isFull() && !(handOver.isActive() && successor.isFirstTry());
     }
 
     private int leaveIfFull()
@@ -445,10 +451,10 @@ final class Leader extends ReplicaPart
 
     private long refusal(final int bytes)
     {
-        return isRestoredDue() ? Proposal.WINDOW_FULL : lackOfRoom(bytes);
+        return isRestoredDue() ? Proposal.WINDOW_FULL : backPressure(bytes);
     }
 
-    private long lackOfRoom(final int bytes)
+    private long backPressure(final int bytes)
     {
         if (handOver.isActive())
         {
@@ -461,7 +467,7 @@ final class Leader extends ReplicaPart
     {
         if (entry == null)
         {
-            return refusalWithoutRoom();
+            return refusalForNoSpace();
         }
         final int bytes = entry.length();
         final long slot = entry.slot();

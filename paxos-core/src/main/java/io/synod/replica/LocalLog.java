@@ -19,7 +19,7 @@ import io.synod.session.SessionTable;
 /**
  * This member's copy of the log: what it has promised and accepted, what it knows to be decided, and the responses that
  * wait for its disk. This class has the operations that span several of those parts, for all roles. Typically, it
- * appends a record and holds the response until the record is durable.
+ * appends a record and defers the response until the record is durable.
  *
  * <pre>
  *   promise, accept, ... ---&gt; Acceptor ---&gt; Journal
@@ -39,7 +39,7 @@ final class LocalLog
     private final Step step;
     private final Journal journal;
     private final Group group;
-    private final Entry held = new Entry();
+    private final Entry scratch = new Entry();
     /** The copy of the log's state for a snapshot; null if none is in progress. */
     private LogStateCopy copy;
 
@@ -55,9 +55,9 @@ final class LocalLog
         this.journal = journal;
         this.group = group;
         acceptor = new Acceptor(journal);
-        final int held = 2 * config.limits().windowSlots();
+        final int maxAcks = 2 * config.limits().windowSlots();
         gate = new DurabilityGate(
-            config.memberId(), journal.isSmall() ? 1 : held, held, outbox, new PromiseStream(journal));
+            config.memberId(), journal.isSmall() ? 1 : maxAcks, maxAcks, outbox, new PromiseStream(journal));
         sessions = journal.isSmall() ?
             SessionTable.growing(config.limits().maxSessions(), config.limits().rememberedRequests()) :
             new SessionTable(config.limits().maxSessions(), config.limits().rememberedRequests());
@@ -76,8 +76,9 @@ final class LocalLog
     }
 
     /**
-     * Whether the next slot can only come from a peer: it is below the chain, its entry is damaged, or it was truncated
-     * and the snapshot that covered it is lost.
+     * Whether there is a <em>hole</em>: the next slot to decide can only be fetched from a peer. Either the slot is
+     * before the {@link Acceptor}'s chain (the consecutive slots accepted from the current leader), or its entry is
+     * damaged, or it was truncated and the snapshot that covered it is lost.
      */
     boolean hasHole()
     {
@@ -122,7 +123,7 @@ final class LocalLog
         return deferAccepted(acceptor.accept(streamFrom, recoveryEnd, entry), ballot);
     }
 
-    /** As {@link #accept}, for a value that this member holds from an earlier ballot. */
+    /** As {@link #accept}, for a value that this member has from an earlier ballot. */
     boolean reAccept(final long ballot, final long streamFrom, final long recoveryEnd, final long slot)
     {
         return deferAccepted(acceptor.reAccept(ballot, streamFrom, recoveryEnd, slot), ballot);
@@ -158,8 +159,8 @@ final class LocalLog
      */
     boolean storeKnown(final long slot, final long ballot)
     {
-        Verify.that(journal.read(slot, held), "a value that is taken as decided is held here", slot, ballot);
-        return storeDecided(held.ballot(ballot).copyBody());
+        Verify.that(journal.read(slot, scratch), "a value that is taken as decided is held here", slot, ballot);
+        return storeDecided(scratch.ballot(ballot).copyBody());
     }
 
     private void deferFilled(final long position, final long acknowledgedBefore)
@@ -227,7 +228,7 @@ final class LocalLog
      */
     long startCopy()
     {
-        // Avoid a redundant mark: a full journal has space for only a few.
+        // Avoid a redundant decided mark: a full journal has space for only a few.
         final boolean isMarked = marks.markedThrough() >= learner.decidedThrough();
         if (learner.decidedThrough() == Slot.NONE || !hasReachedMembership() || !isMarked && marks.mark() == 0)
         {
@@ -298,8 +299,8 @@ final class LocalLog
     }
 
     /**
-     * Delays the acknowledgement of a stored entry until the entry is durable. A staged entry is not acknowledged
-     * before its chain is adopted.
+     * Delays the acknowledgement of a stored entry until the entry is durable. An entry that is only staged (see {@link
+     * Acceptor}) is not acknowledged.
      */
     private boolean deferAccepted(final long position, final long ballot)
     {

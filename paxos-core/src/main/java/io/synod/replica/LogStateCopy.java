@@ -18,7 +18,7 @@ final class LogStateCopy
     private final SessionsCopy sessions;
     private final long markPosition;
     final LogState state;
-    private boolean isWhole;
+    private boolean isComplete;
 
     /**
      * Starts a copy. Saved positions are few, so they are copied immediately. {@code markPosition} is the end of the
@@ -46,12 +46,12 @@ final class LogStateCopy
 
     int work()
     {
-        if (isWhole)
+        if (isComplete)
         {
             return 0;
         }
-        isWhole = sessions.step();
-        if (isWhole)
+        isComplete = sessions.step();
+        if (isComplete)
         {
             table.endCopy();
         }
@@ -60,6 +60,6 @@ final class LogStateCopy
 
     boolean isReady(final long durablePosition)
     {
-        return isWhole && durablePosition >= markPosition;
+        return isComplete && durablePosition >= markPosition;
     }
 }

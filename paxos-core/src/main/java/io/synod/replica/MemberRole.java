@@ -135,9 +135,9 @@ final class MemberRole extends ReplicaPart
     }
 
     /**
-     * An established leader campaigns again immediately, because its rival has usually failed. A new leader defers to
-     * its rival instead. If the two are far apart, they would otherwise keep deposing each other before either heard of
-     * the other's election.
+     * Reacts to being deposed. An established leader campaigns again immediately, because its rival has usually failed.
+     * A newly elected leader lets its rival win instead. If the two are far apart, they would otherwise keep deposing
+     * each other before either heard of the other's election.
      */
     private void onDeposedBy(final int rival)
     {

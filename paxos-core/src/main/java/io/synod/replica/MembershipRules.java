@@ -53,22 +53,23 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
      */
     private boolean isLeftBehind(final Membership next, final long[] digests, final boolean isDemotionFinal)
     {
-        boolean isTellerGoing = false;
+        boolean isInformedVoterLeaving = false;
         boolean isAnyBehind = false;
         for (int id = MemberSet.first(group.voters()); id != MemberSet.NOBODY; id = MemberSet.next(group.voters(), id))
         {
             final boolean isStaying =
                 (isDemotionFinal ? next.isVoter(id) : next.isMember(id)) && group.digest(id) == digests[id];
             final boolean isInformed = id == config.memberId() || links.decidedThrough(id) >= group.fromSlot();
-            isTellerGoing |= !isStaying && isInformed && links.isHeard(id, step.nowNs());
+            isInformedVoterLeaving |= !isStaying && isInformed && links.isHeard(id, step.nowNs());
             isAnyBehind |= isStaying && next.isVoter(id) && !isInformed;
         }
-        return isTellerGoing && isAnyBehind;
+        return isInformedVoterLeaving && isAnyBehind;
     }
 
     /**
-     * Whether each of the voters already votes, or is a learner that lags by at most a window. A new incarnation can
-     * therefore never inherit a vote: it would not know what its predecessor promised.
+     * Whether each of the voters already votes, or is a learner that lags by at most a window. A member that was
+     * replaced by a new incarnation (data directory) therefore never inherits a vote: it would not know what its
+     * predecessor promised.
      */
     private boolean areReady(final long voters, final long[] digests, final long decidedThrough)
     {

@@ -148,7 +148,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
             links.onHeartbeat(from, heartbeat, step.nowNs());
             times.onHeartbeat(from, heartbeat);
             heartbeats.onHeartbeat(from, heartbeat);
-            onLeaderNews(from, heartbeat.leaderBallot(), heartbeat.decidedThrough());
+            onLeaderReport(from, heartbeat.leaderBallot(), heartbeat.decidedThrough());
         }
         step.end();
     }
@@ -164,12 +164,12 @@ final class PeerInputs extends ReplicaPart implements Inbox
         {
             if (links.isHeard(peer, step.nowNs()))
             {
-                onLeaderNews(peer, links.leaderBallot(peer), links.decidedThrough(peer));
+                onLeaderReport(peer, links.leaderBallot(peer), links.decidedThrough(peer));
             }
         }
     }
 
-    private void onLeaderNews(final int from, final long ballot, final long decidedThrough)
+    private void onLeaderReport(final int from, final long ballot, final long decidedThrough)
     {
         if (ballot != Ballot.NONE && Ballot.memberId(ballot) == from && !follower.nacks(from, ballot))
         {

@@ -10,7 +10,10 @@ import io.synod.role.Campaign;
 import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 
-/** A leader's replication streams: one cursor for each peer in the current membership. */
+/**
+ * A leader's replication <em>streams</em>: the slots that it sends to each peer in order, with one cursor for each peer
+ * in the current membership.
+ */
 final class PeerStreams extends ReplicaPart
 {
     private static final PeerCursor[] NONE = {};

@@ -68,8 +68,8 @@ final class PositionRules
         if (i == SavedPositions.NOT_FOUND || positions.owner(i).isEmpty())
         {
             // Creating the name, setting its owner and saving its position are three entries, and the request may be
-            // abandoned after any of them. A name without an owner never moves, so the client that claims it misses no
-            // command.
+            // abandoned after any of them. The position of a name without an owner never advances, so the client that
+            // claims it misses no command.
             final long slot = change(i == SavedPositions.NOT_FOUND ?
                 entries.propose(FIRST_SEQUENCE, name, offset, length) : proposeOwner(i, claimant.name()));
             return slot > 0 ? Proposal.WINDOW_FULL : slot;

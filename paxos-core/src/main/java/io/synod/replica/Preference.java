@@ -23,14 +23,17 @@ final class Preference extends ReplicaPart
     /** Attempts are forgotten after this many leader timeouts without one: ten minutes by default. */
     private static final int TIMEOUTS_TO_FORGET = 2000;
 
-    private final int[] passedPriorities = new int[Ballot.MAX_MEMBER_ID + 1];
-    private long passedOver;
+    private final int[] prioritiesAtTransfer = new int[Ballot.MAX_MEMBER_ID + 1];
+    private long ignored;
     private long nextReviewNs;
     /** The end of the log at the last review. */
     private long reviewedSlot;
     private int favorite = MemberSet.NOBODY;
     private int goodReviews;
-    /** Kept across leaderships, because each transfer to a member that fails whenever it leads costs an election. */
+    /**
+     * The number of recent transfer attempts. It survives a loss of leadership, because each transfer to a member that
+     * fails whenever it leads costs an election.
+     */
     private int attempts;
     private long attemptedNs;
 
@@ -42,15 +45,15 @@ final class Preference extends ReplicaPart
     /** Called when this member begins to lead. */
     void start(final boolean isByTransfer)
     {
-        passedOver = MemberSet.EMPTY;
-        passedPriorities[memberId] = ownPriority();
+        ignored = MemberSet.EMPTY;
+        prioritiesAtTransfer[memberId] = ownPriority();
         final long peers = isByTransfer ? MemberSet.without(group.voters(), memberId) : MemberSet.EMPTY;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             if (isPresent(peer) && links.priority(peer) != Heartbeat.NOT_READY)
             {
-                passedOver = MemberSet.with(passedOver, peer);
-                passedPriorities[peer] = links.priority(peer);
+                ignored = MemberSet.with(ignored, peer);
+                prioritiesAtTransfer[peer] = links.priority(peer);
             }
         }
         nextReviewNs = step.nowNs();
@@ -65,7 +68,7 @@ final class Preference extends ReplicaPart
         {
             return MemberSet.NOBODY;
         }
-        reconsiderPassedOver();
+        reviewIgnored();
         final int best = best();
         // If the log does not drain within one review, a transfer would time out.
         final boolean keepsUp = best != MemberSet.NOBODY && best == favorite &&
@@ -91,7 +94,7 @@ final class Preference extends ReplicaPart
     /** The time until the next review that can lead to a handover. */
     long restNs()
     {
-        reconsiderPassedOver();
+        reviewIgnored();
         return best() == MemberSet.NOBODY && favorite == MemberSet.NOBODY ?
             Replica.UNTIL_WOKEN : Math.max(0, nextReviewNs - step.nowNs());
     }
@@ -99,20 +102,20 @@ final class Preference extends ReplicaPart
     /** The priority of a voter that could take over now; {@link Heartbeat#NOT_READY} for any other peer. */
     int priorityOf(final int peer)
     {
-        return group.isVoter(peer) && isPresent(peer) && links.saysQuorumConnected(peer) ?
+        return group.isVoter(peer) && isPresent(peer) && links.reportsQuorumConnected(peer) ?
             links.priority(peer) : Heartbeat.NOT_READY;
     }
 
-    private void reconsiderPassedOver()
+    private void reviewIgnored()
     {
-        final long peers = passedOver;
+        final long peers = ignored;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             final int priority = links.priority(peer);
-            final boolean hasChanged = priority != Heartbeat.NOT_READY && priority != passedPriorities[peer];
-            if (!isPresent(peer) || hasChanged || ownPriority() != passedPriorities[memberId])
+            final boolean hasChanged = priority != Heartbeat.NOT_READY && priority != prioritiesAtTransfer[peer];
+            if (!isPresent(peer) || hasChanged || ownPriority() != prioritiesAtTransfer[memberId])
             {
-                passedOver = MemberSet.without(passedOver, peer);
+                ignored = MemberSet.without(ignored, peer);
             }
         }
     }
@@ -128,11 +131,11 @@ final class Preference extends ReplicaPart
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             final int priority = priorityOf(peer);
-            final boolean isPassedOver = MemberSet.contains(passedOver, peer);
+            final boolean isIgnored = MemberSet.contains(ignored, peer);
             if (priority != Heartbeat.NOT_READY &&
-                (priority < bestPriority || priority == bestPriority && isPassedOver))
+                (priority < bestPriority || priority == bestPriority && isIgnored))
             {
-                best = isPassedOver ? MemberSet.NOBODY : peer;
+                best = isIgnored ? MemberSet.NOBODY : peer;
                 bestPriority = priority;
             }
         }
@@ -141,7 +144,7 @@ final class Preference extends ReplicaPart
 
     private boolean isPresent(final int peer)
     {
-        return links.isGood(peer, step.nowNs()) && !MemberSet.contains(links.lackRoom(), peer);
+        return links.isGood(peer, step.nowNs()) && !MemberSet.contains(links.withoutSpace(), peer);
     }
 
     private int ownPriority()

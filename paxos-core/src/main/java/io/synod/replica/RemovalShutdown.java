@@ -15,18 +15,21 @@ final class RemovalShutdown
 
     private final int memberId;
     private final long ownDigest;
-    private final long patienceNs;
+    private final long delayNs;
     private final Group group;
     private final Step step;
     private final Links links;
     private long knownSinceNs = NOT_YET;
 
-    /** The group must still have the membership that the member started with, which identifies this incarnation. */
+    /**
+     * Create this before the journal is replayed: the group must still have the membership that the member started
+     * with, which identifies this member's incarnation (data directory).
+     */
     RemovalShutdown(final ReplicaConfig config, final Group group, final Step step, final Links links)
     {
         memberId = config.memberId();
         ownDigest = group.digest(memberId);
-        patienceNs = config.timing().leaderTimeoutNs();
+        delayNs = config.timing().leaderTimeoutNs();
         this.group = group;
         this.step = step;
         this.links = links;
@@ -38,10 +41,10 @@ final class RemovalShutdown
     }
 
     /**
-     * Whether enough of the other voters have known of the removal for a while. They report only what is durable,
-     * except for releases before 0.1.0, which need this delay for their fsync.
+     * Whether this member may shut down: enough of the other voters have known of its removal for a leader timeout. The
+     * delay is for releases before 0.1.0, which report the removal before their fsync.
      */
-    boolean checkOver()
+    boolean checkMayShutDown()
     {
         if (!isRemoved() || !isKnown())
         {
@@ -49,7 +52,7 @@ final class RemovalShutdown
             return false;
         }
         knownSinceNs = Math.min(knownSinceNs, step.nowNs());
-        return step.nowNs() - knownSinceNs >= patienceNs;
+        return step.nowNs() - knownSinceNs >= delayNs;
     }
 
     private boolean isKnown()

@@ -68,7 +68,7 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Starts a member that knows its peers' incarnations, so that the membership can change.
+     * Starts a member that knows its peers' incarnations (data directories), so that the membership can change.
      *
      * @param group        has the log's initial membership. The replica takes ownership of it.
      * @param journal      is replayed here; everything in it counts as durable.
@@ -118,8 +118,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Sets whether the host could serve clients if this member led; true at first. While it is false, leadership does
-     * not return to this member because of its priority. Elections and transfers are not affected.
+     * Sets whether the application could serve clients if this member led; true at first. While it is false, leadership
+     * does not return to this member because of its priority. Elections and transfers are not affected.
      */
     public void applicationReady(final boolean isReady)
     {
@@ -127,7 +127,7 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Applies the checks for a removal to each demotion, because the host may shut a learner down without asking this
+     * Applies the checks for a removal to each demotion, because the node may shut a learner down without asking this
      * log.
      */
     public void treatDemotionsAsRemovals()
@@ -135,7 +135,10 @@ public final class Replica extends ReplicaPart
         leader.isDemotionFinal = true;
     }
 
-    /** Lets pulses replace unchanged heartbeats. All members must enable this. Call it before the first input. */
+    /**
+     * Lets node-wide {@link io.synod.role.Pulses} replace unchanged heartbeats. All members must enable this. Call it
+     * before the first input.
+     */
     public void enableStandingHeartbeats(final StandingLinks standing)
     {
         heartbeats.enableStanding(standing);
@@ -259,8 +262,8 @@ public final class Replica extends ReplicaPart
 
     /**
      * Replaces the membership by a {@link io.synod.protocol.MembershipDescriptor} of the next epoch. Commands wait
-     * until that is decided; then the new members take part. Returns the slot of the entry, or a code of
-     * {@link Proposal}.
+     * until that is decided; then the new members participate. Returns the slot of the entry, or a code of {@link
+     * Proposal}.
      */
     public long changeMembership(final DirectBuffer description)
     {
@@ -321,9 +324,9 @@ public final class Replica extends ReplicaPart
         {
             links.onPause(step.nowNs(), nowNs, heartbeats.pulsing());
             memberRole.onPause(pauseNs);
-            room.onPause(pauseNs);
+            space.onPause(pauseNs);
         }
-        room.watch(nowNs);
+        space.watch(nowNs);
         times.work(nowNs);
         step.time(nowNs, replicatedClock.timeNs(nowNs, wallNs, log.learner.lastTimeNs()));
         peerInputs.takePulses();

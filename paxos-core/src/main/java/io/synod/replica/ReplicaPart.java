@@ -22,11 +22,11 @@ abstract class ReplicaPart
     final Step step;
     final Links links;
     final LinkTimes times;
-    final RemovalShutdown farewell;
+    final RemovalShutdown removal;
     final Journal journal;
     final Outbox outbox;
     final LocalLog log;
-    final JournalSpace room;
+    final JournalSpace space;
     final Elector elector;
     final Campaign campaign;
     final ReadLease lease;
@@ -47,11 +47,11 @@ abstract class ReplicaPart
         step = new Step();
         links = new Links(memberId, group, config.timing().leaderTimeoutNs());
         times = new LinkTimes(links, config.timing());
-        farewell = new RemovalShutdown(config, group, step, links);
+        removal = new RemovalShutdown(config, group, step, links);
         log = new LocalLog(config, step, journal, outbox, snapshot, group);
-        room = new JournalSpace(journal, config.limits().maxBatchLength());
+        space = new JournalSpace(journal, config.limits().maxBatchLength());
         elector = new Elector(
-            memberId, group, config.timing(), config.priority(), links, times, room, new Jitter(config.seed()));
+            memberId, group, config.timing(), config.priority(), links, times, space, new Jitter(config.seed()));
         campaign = new Campaign(group, journal.isSmall() ? 1 : 2 * config.limits().windowSlots());
         lease = new ReadLease(memberId, group, links);
     }
@@ -65,11 +65,11 @@ abstract class ReplicaPart
         step = other.step;
         links = other.links;
         times = other.times;
-        farewell = other.farewell;
+        removal = other.removal;
         journal = other.journal;
         outbox = other.outbox;
         log = other.log;
-        room = other.room;
+        space = other.space;
         elector = other.elector;
         campaign = other.campaign;
         lease = other.lease;

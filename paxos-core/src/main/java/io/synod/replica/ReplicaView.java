@@ -6,7 +6,10 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.role.Acceptor;
 
-/** A replica's state for metrics, tools and checkers. Use only on the replica thread. */
+/**
+ * A replica's state for metrics, tools and checkers. Use only on the replica thread. A <em>chain</em> is the
+ * consecutive slots accepted at one ballot; {@link Acceptor} explains chains, staged slots and holes.
+ */
 @Internal
 public final class ReplicaView extends ReplicaPart
 {
@@ -119,16 +122,16 @@ public final class ReplicaView extends ReplicaPart
         return group.membership();
     }
 
-    /** Whether this member knows that it was removed, or replaced by another incarnation. */
+    /** Whether this member knows that it was removed, or replaced by another incarnation (data directory). */
     public boolean isRemoved()
     {
-        return farewell.isRemoved();
+        return removal.isRemoved();
     }
 
     /** Whether this member was removed and the others no longer need it, so that it may stop permanently. */
     public boolean checkDismissed()
     {
-        return farewell.checkOver();
+        return removal.checkMayShutDown();
     }
 
     /** The current membership, with incarnations and addresses. Read-only. */

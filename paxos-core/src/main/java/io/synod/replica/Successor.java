@@ -5,7 +5,7 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Chooses the peer to which a leader with a full journal transfers leadership: one with free space, the whole log, and
- * the links to lead. If a transfer fails, another peer is tried after a delay. If no peer qualifies, the leader stays
+ * links to a quorum. If a transfer fails, another peer is tried after a delay. If no peer qualifies, the leader stays
  * and serves reads.
  */
 final class Successor extends ReplicaPart
@@ -51,7 +51,7 @@ final class Successor extends ReplicaPart
     /** Returns the peer to transfer leadership to now, or {@link MemberSet#NOBODY}. */
     int find(final PeerStreams streams, final long decidedThrough, final long nowNs)
     {
-        if (!room.isFull())
+        if (!space.isFull())
         {
             tries = 0;
             return MemberSet.NOBODY;

@@ -3,7 +3,7 @@
  * One member of a group. {@link io.synod.replica.Replica} is the only entry point, and delegates to one class per role.
  *
  * <pre>
- *   host  --- offer, doWork, ... ---&gt; Replica    --+--&gt; Follower    promises, accepts, learns, catches up
+ *   node  --- offer, doWork, ... ---&gt; Replica    --+--&gt; Follower    promises, accepts, learns, catches up
  *   peers --- onX ------------------&gt; PeerInputs --+--&gt; Candidate   collects promises, recovers slots
  *                                                  +--&gt; Leader      proposes, replicates, decides, hands over
  *

@@ -22,6 +22,11 @@ import io.synod.protocol.Verify;
  *    staged   recovered slots of a newer ballot, kept apart until the recovery end arrives:
  *                                      | stagedFrom .... stagedThrough | ... recovery end
  * </pre>
+ * The leader sends this member a <em>stream</em> of consecutive slots, which may start after slots that this member
+ * lacks. Those are a <em>hole</em>, and are fetched from peers. A new leader first proposes again the slots that it
+ * recovered from earlier ballots, up to the <em>recovery end</em>. They are <em>staged</em> until the last one arrives,
+ * and then replace the chain atomically. Older entries after the recovery end are then <em>void</em>, and are dropped.
+ * <p>
  * Every state change is one journal record, and only the {@code onXRecord} methods apply it. They are called after the
  * record is appended, and again during replay, so the state after a crash is the state as of the last durable record. A
  * method that appends returns the end position of its record, or {@link Journal#FULL} if nothing changed.
@@ -112,7 +117,7 @@ public final class Acceptor implements RecordHandler
         return through == Slot.NONE ? Slot.NONE : through + 1;
     }
 
-    /** Whether this member has an undamaged copy of the value with this entry's slot, origin and checksum. */
+    /** Whether this member has an undamaged copy of the value with this entry's slot, origin ballot and checksum. */
     public boolean hasValue(final Entry entry)
     {
         return journal.read(entry.slot(), scratch) &&

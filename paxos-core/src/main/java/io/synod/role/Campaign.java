@@ -17,8 +17,10 @@ import io.synod.quorum.Group;
  * Complete promises from a phase-1 quorum determine the <em>recovery end</em>, which is the last slot to recover, and
  * the value of each slot up to it.
  * <p>
- * The candidate then accepts these values into its own journal in order, fetching the bodies that it lacks. It becomes
- * the leader once the slot {@code recoveryEnd} is stored.
+ * Each promise reports the voter's <em>chain</em>: the consecutive slots that it accepted at its latest ballot. The
+ * chain with the highest ballot, and among those the longest, sets the recovery end. Later entries cannot have been
+ * chosen, and are <em>void</em>. The candidate then accepts the recovered values into its own journal in order,
+ * fetching the bodies that it lacks. It becomes the leader once the slot {@code recoveryEnd} is stored.
  */
 @Internal
 public final class Campaign
@@ -54,8 +56,9 @@ public final class Campaign
     private long recoveryEnd;
     private long certainThrough;
     private long nextSlot;
-    private long whole;
-    private long begun;
+    /** The members whose promise is complete, and those of whose promise at least one part has arrived. */
+    private long complete;
+    private long started;
     private long progressNs;
 
     public Campaign(final Group group, final int initialSlots)
@@ -75,8 +78,8 @@ public final class Campaign
         recoveryEnd = Slot.NONE;
         certainThrough = Slot.NONE;
         nextSlot = newFromSlot;
-        whole = MemberSet.EMPTY;
-        begun = MemberSet.EMPTY;
+        complete = MemberSet.EMPTY;
+        started = MemberSet.EMPTY;
         progressNs = nowNs;
         stage = Stage.PREPARING;
         recovered.reset(newFromSlot);
@@ -103,8 +106,8 @@ public final class Campaign
             gapFrom[from] = wantedFrom[from];
             askedNs[from] = NEVER;
         }
-        final boolean isBelievable = part.slotLimit() - fromSlot <= MAX_RECOVERED_SLOTS;
-        if (stage != Stage.PREPARING || isWhole(from) || !continues || !isBelievable)
+        final boolean isPlausible = part.slotLimit() - fromSlot <= MAX_RECOVERED_SLOTS;
+        if (stage != Stage.PREPARING || isComplete(from) || !continues || !isPlausible)
         {
             return;
         }
@@ -117,11 +120,11 @@ public final class Campaign
         }
         wantedFrom[from] = part.slotLimit();
         progressNs = nowNs;
-        begun = MemberSet.with(begun, from);
+        started = MemberSet.with(started, from);
         chainBallots[from] = part.chainBallot();
         if (part.isLast())
         {
-            whole = MemberSet.with(whole, from);
+            complete = MemberSet.with(complete, from);
             acceptedThroughs[from] = part.acceptedThrough();
             firstSlotsKept[from] = part.firstSlotKept();
         }
@@ -135,8 +138,8 @@ public final class Campaign
      */
     public boolean hasQuorum()
     {
-        if (group.membership().countVoters(whole) < group.quorum().phase1() ||
-            greatestChain(begun) > greatestChain(whole))
+        if (group.membership().countVoters(complete) < group.quorum().phase1() ||
+            greatestChain(started) > greatestChain(complete))
         {
             return false;
         }
@@ -145,7 +148,7 @@ public final class Campaign
         for (long slot = fromSlot; slot <= (membership == Slot.NONE ? top : membership); slot++)
         {
             if (recovered.isInDoubt(slot) &&
-                group.membership().countVoters(whole & ~recovered.faulty(slot)) < group.quorum().phase1())
+                group.membership().countVoters(complete & ~recovered.faulty(slot)) < group.quorum().phase1())
             {
                 return false;
             }
@@ -159,7 +162,7 @@ public final class Campaign
      */
     public boolean isBelowTruncation()
     {
-        for (int id = MemberSet.first(whole); id != MemberSet.NOBODY; id = MemberSet.next(whole, id))
+        for (int id = MemberSet.first(complete); id != MemberSet.NOBODY; id = MemberSet.next(complete, id))
         {
             if (firstSlotsKept[id] > fromSlot)
             {
@@ -200,7 +203,7 @@ public final class Campaign
         stage = Stage.RECOVERING;
     }
 
-    /** Fills in slot, origin and checksum of the next recovered value, and the campaign's ballot. */
+    /** Fills in the slot, origin ballot and checksum of the next recovered value, and the campaign's ballot. */
     public void nextValue(final Entry into)
     {
         into.slot(nextSlot)
@@ -244,7 +247,7 @@ public final class Campaign
         }
     }
 
-    /** The members that hold the value of a recovered slot in {@code [fromSlot, recoveryEnd]}. */
+    /** The members that have the value of a recovered slot in {@code [fromSlot, recoveryEnd]}. */
     public long holders(final long slot)
     {
         return recovered.holders(slot);
@@ -262,7 +265,7 @@ public final class Campaign
     /** Whether a prepare to a voter is due. If so, schedules the next one after the interval. */
     public boolean takePrepareTurn(final int peer, final long nowNs, final long intervalNs)
     {
-        if (isWhole(peer) || nowNs - askedNs[peer] < intervalNs)
+        if (isComplete(peer) || nowNs - askedNs[peer] < intervalNs)
         {
             return false;
         }
@@ -270,9 +273,9 @@ public final class Campaign
         return true;
     }
 
-    public boolean isWhole(final int memberId)
+    public boolean isComplete(final int memberId)
     {
-        return MemberSet.contains(whole, memberId);
+        return MemberSet.contains(complete, memberId);
     }
 
     public long wantedFrom(final int peer)
@@ -323,13 +326,14 @@ public final class Campaign
     }
 
     /**
-     * Returns the end of the promise with the highest (chainBallot, acceptedThrough). Entries above it are discarded.
+     * Returns the recovery end: the last slot of the chain with the highest {@code (chainBallot, acceptedThrough)}, but
+     * at least {@code decidedThrough}.
      */
     private long recoveryEndOf(final long decidedThrough)
     {
         long sourceBallot = Ballot.NONE;
         long sourceThrough = Slot.NONE;
-        for (int id = MemberSet.first(whole); id != MemberSet.NOBODY; id = MemberSet.next(whole, id))
+        for (int id = MemberSet.first(complete); id != MemberSet.NOBODY; id = MemberSet.next(complete, id))
         {
             if (chainBallots[id] > sourceBallot ||
                 chainBallots[id] == sourceBallot && acceptedThroughs[id] > sourceThrough)

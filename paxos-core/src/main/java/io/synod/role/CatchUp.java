@@ -8,7 +8,8 @@ import io.synod.protocol.Slot;
 
 /**
  * Fetches the decided slots that this member lacks, in order, one range at a time. If a peer does not respond in time,
- * the next peer is asked.
+ * the next peer is asked. Slots normally arrive in the leader's <em>stream</em> of accepts. They are fetched if that
+ * stream is late, or if it started after them and so left a <em>hole</em>.
  */
 @Internal
 public final class CatchUp
@@ -38,11 +39,11 @@ public final class CatchUp
 
     /**
      * Sends a fetch if one is due. Without a hole, it waits first, because the leader's stream usually delivers the
-     * slots. Time in which a hole, or the leader's own response to a fetch, held up the stream does not count toward
-     * that wait.
+     * slots. That wait excludes time in which the stream was blocked by a hole, or by the leader's own response to a
+     * fetch.
      *
      * @param hasHole   whether the leader's stream will not deliver the next slot.
-     * @param chainFrom the first slot of this member's chain.
+     * @param chainFrom the first of the consecutive slots that this member has accepted from the stream.
      * @param ahead     the peers that have more decided slots.
      * @param leader    the leader, as a set. It is asked only if the others lack the slots or do not respond.
      */
@@ -102,8 +103,9 @@ public final class CatchUp
     }
 
     /**
-     * Called when the leader's stream delivers an entry without a gap. The stream is then not late, even if
-     * {@code decidedThrough} does not advance: the entry may be staged, or may have been fetched already.
+     * Called when the leader's stream delivers an entry without a gap. The stream is then not late, even if {@code
+     * decidedThrough} does not advance: the entry may be a recovered one that is not accepted yet, or may have been
+     * fetched already.
      */
     public void onStreamed(final int leader, final long nowNs)
     {
@@ -135,7 +137,7 @@ public final class CatchUp
     /** Cancels the fetch when this member starts a campaign, because it would drop the rest of the response. */
     public void abandon(final long decidedThrough, final long nowNs)
     {
-        if (timer.cutShort(outbox, decidedThrough + 1, responseLimit, MemberSet.NOBODY, nowNs))
+        if (timer.cancelRest(outbox, decidedThrough + 1, responseLimit, MemberSet.NOBODY, nowNs))
         {
             requestLimit = Slot.NONE;
             responseLimit = Slot.NONE;
@@ -150,7 +152,7 @@ public final class CatchUp
         {
             return 0;
         }
-        timer.cutShort(outbox, fromSlot, responseLimit, peer, nowNs);
+        timer.cancelRest(outbox, fromSlot, responseLimit, peer, nowNs);
         timer.onAsked(peer, peers, fromSlot < requestLimit, nowNs);
         responseLimit = slotLimit;
         requestLimit = slotLimit;
@@ -160,7 +162,7 @@ public final class CatchUp
 
     /**
      * Returns the slot limit of a fetch. A distant peer is asked for more slots at once, but only for slots that it has
-     * decided and that the local chain lacks.
+     * decided and that are before {@code chainFrom}.
      */
     private long slotLimit(final int peer, final long fromSlot, final long chainFrom)
     {

@@ -5,8 +5,9 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.Slot;
 
 /**
- * Tracks the first damaged entry in an acceptor's chain. Nothing from that slot on is acknowledged until the entry is
- * replaced. Damage is detected only by the replay at startup.
+ * Tracks the first damaged entry in an acceptor's chain (the consecutive slots that it has accepted at one ballot).
+ * Nothing from that slot on is acknowledged until the entry is replaced. Damage is detected only by the replay at
+ * startup.
  */
 final class ChainDamage
 {

@@ -16,7 +16,7 @@ import io.synod.protocol.Verify;
  * sends {@code accepted} and {@code promise}, and the member's votes for itself pass through it too.
  *
  * <pre>
- *    append --- hold(end position) ---&gt; [ ring ] --- onDurable(position) ---&gt; flush: one cumulative accepted
+ *    append --- defer(end position) ---&gt; [ ring ] --- onDurable(position) ---&gt; flush: one cumulative accepted
  * </pre>
  */
 @Internal
@@ -33,7 +33,7 @@ public final class DurabilityGate
     private long tail;
 
     private long durablePosition;
-    private long retainedPosition;
+    private long deferredPosition;
     private long acceptedBallot = Ballot.NONE;
     private long acceptedThrough = Slot.NONE;
     private boolean isAcceptedDue;
@@ -77,14 +77,16 @@ public final class DurabilityGate
         acceptedThrough = chainThrough;
     }
 
-    /** Whether no further acknowledgement can be held. An accept must then be ignored; the leader will resend it. */
+    /**
+     * Whether no further acknowledgement can be deferred. An accept must then be ignored; the leader will resend it.
+     */
     public boolean isFull()
     {
         return tail - head >= maxCapacity;
     }
 
     /**
-     * Holds the acknowledgement of all slots up to {@code through}, until the record that ends at {@code position} is
+     * Defers the acknowledgement of all slots up to {@code through}, until the record that ends at {@code position} is
      * durable.
      */
     public void deferAccepted(final long position, final long ballot, final long through)
@@ -102,7 +104,7 @@ public final class DurabilityGate
         ballots[i] = ballot;
         slots[i] = through;
         tail++;
-        retainedPosition = position;
+        deferredPosition = position;
     }
 
     /**
@@ -117,14 +119,14 @@ public final class DurabilityGate
     }
 
     /**
-     * Holds a promise that reports headers from {@code fromSlot} on. It replaces any earlier promise, whose ballot is
-     * obsolete.
+     * Defers a promise until the record that ends at {@code position} is durable. It reports headers from {@code
+     * fromSlot} on. It replaces any earlier promise, whose ballot is obsolete.
      */
     public void deferPromise(final long position, final long ballot, final long fromSlot)
     {
         promisePosition = position;
         promiseBallot = ballot;
-        retainedPosition = Math.max(retainedPosition, position);
+        deferredPosition = Math.max(deferredPosition, position);
         promises.start(ballot, fromSlot);
     }
 
@@ -134,7 +136,7 @@ public final class DurabilityGate
     public void onFilled(final long position)
     {
         promisePosition = Math.max(promisePosition, position);
-        retainedPosition = Math.max(retainedPosition, position);
+        deferredPosition = Math.max(deferredPosition, position);
     }
 
     /**
@@ -180,10 +182,10 @@ public final class DurabilityGate
         return ballot == promiseBallot && promisePosition <= durablePosition;
     }
 
-    /** Whether a held response is waiting for the disk. */
+    /** Whether a deferred response is waiting for the disk. */
     public boolean isWaiting()
     {
-        return retainedPosition > durablePosition;
+        return deferredPosition > durablePosition;
     }
 
     public long durablePosition()

@@ -8,8 +8,8 @@ import io.synod.quorum.Group;
 
 /**
  * Decides whether the leader is alive, and if not, when to campaign ({@code docs/internals/protocol.md} 6). A member
- * campaigns only when a phase-1 quorum of voters with good links has lost the leader too. Heartbeats carry that
- * information, so no pre-vote round is needed. A random delay before each campaign makes competing campaigns rare.
+ * campaigns only when a phase-1 quorum of voters with good (two-way) links has lost the leader too. Heartbeats carry
+ * that information, so no pre-vote round is needed. A random delay before each campaign makes competing campaigns rare.
  */
 @Internal
 public final class Elector
@@ -25,9 +25,10 @@ public final class Elector
     private static final long NOT_DUE = Long.MAX_VALUE;
     private static final int MAX_BACKOFF = 2;
     /**
-     * The extra delay of a member with a full journal. It exceeds all other delays together, except for low priorities.
+     * The extra election delay, in leader timeouts, of a member with a full journal. It exceeds all other delays
+     * together, except those for the least preferred priorities.
      */
-    private static final int TIMEOUTS_WITHOUT_ROOM = 2;
+    private static final int TIMEOUTS_WITHOUT_SPACE = 2;
 
     private final int memberId;
     private final Group group;
@@ -35,7 +36,7 @@ public final class Elector
     private final int priority;
     private final Links links;
     private final LinkTimes times;
-    private final JournalSpace room;
+    private final JournalSpace space;
     private final Jitter jitter;
 
     private long followedBallot = Ballot.NONE;
@@ -47,6 +48,7 @@ public final class Elector
      */
     private long deferredTo;
     private long deferredRoundTripNs;
+    /** How far this member's log is behind: 1 if it has a hole, plus 1 if a peer's log is more up to date. */
     private int lag;
     private int failedCampaigns;
     private boolean isAtOnce;
@@ -62,7 +64,7 @@ public final class Elector
         final int priority,
         final Links links,
         final LinkTimes times,
-        final JournalSpace room,
+        final JournalSpace space,
         final Jitter jitter)
     {
         this.memberId = memberId;
@@ -71,7 +73,7 @@ public final class Elector
         this.priority = priority;
         this.links = links;
         this.times = times;
-        this.room = room;
+        this.space = space;
         this.jitter = jitter;
     }
 
@@ -105,8 +107,9 @@ public final class Elector
     }
 
     /**
-     * Defers to a candidate, which is one of a {@link MemberSet}. This member does not campaign for a leader timeout
-     * plus a round trip, because the candidate's next message cannot arrive sooner than that round trip.
+     * Lets a candidate finish its campaign; {@code candidates} is the {@link MemberSet} of members that it may be. This
+     * member does not campaign for a leader timeout plus a round trip, because the candidate's next message cannot
+     * arrive sooner than that round trip.
      */
     public void deferToCandidate(final long nowNs, final long candidates)
     {
@@ -157,7 +160,7 @@ public final class Elector
         return group.isVoter(leader) &&
             links.isHeard(leader, nowNs) &&
             links.leaderBallot(leader) == followedBallot &&
-            links.saysQuorumConnected(leader);
+            links.reportsQuorumConnected(leader);
     }
 
     /**
@@ -166,7 +169,7 @@ public final class Elector
      * other through a voter that reaches both. The period is only half of this member's own deferral, so that others
      * soon replace a candidate that dies.
      */
-    public boolean hasJustHelped(final long nowNs)
+    public boolean hasJustDeferred(final long nowNs)
     {
         return nowNs < deferredUntilNs - leaderTimeoutNs / 2;
     }
@@ -196,10 +199,10 @@ public final class Elector
     private long useful(final long nowNs)
     {
         final long good = links.goodVoters(nowNs);
-        final long full = room.isLacking() ? MemberSet.with(links.lackRoom(), memberId) : links.lackRoom();
-        final long withRoom = good & ~full;
+        final long full = space.isLacking() ? MemberSet.with(links.withoutSpace(), memberId) : links.withoutSpace();
+        final long withSpace = good & ~full;
         final int needed = group.quorum().phase2();
-        if (withRoom == good || MemberSet.size(withRoom) >= needed)
+        if (withSpace == good || MemberSet.size(withSpace) >= needed)
         {
             return good;
         }
@@ -207,7 +210,7 @@ public final class Elector
         {
             if (peer != memberId && MemberSet.size(links.heardBy(peer) & group.voters() & ~full) >= needed)
             {
-                return withRoom;
+                return withSpace;
             }
         }
         return good;
@@ -234,8 +237,8 @@ public final class Elector
     }
 
     /**
-     * Advises a follower to campaign once its delay has passed. The delay is longer if it has a hole, that is, if it
-     * lacks decided slots that a peer can send.
+     * Advises a follower to campaign once its delay has passed. The delay is longer if the follower has a
+     * <em>hole</em>: it lacks decided slots that a peer can send.
      */
     public Advice adviseFollower(
         final long nowNs, final long chainBallot, final long acceptedThrough, final boolean hasHole)
@@ -257,7 +260,7 @@ public final class Elector
             dueNs = NOT_DUE;
             return Advice.NOTHING;
         }
-        final boolean isAtOnceNow = isAtOnce && !leavesItToOthers(nowNs);
+        final boolean isAtOnceNow = isAtOnce && !shouldLetOthersLead(nowNs);
         isAtOnce = false;
         if (isAtOnceNow)
         {
@@ -272,7 +275,7 @@ public final class Elector
         if (dueNs == NOT_DUE)
         {
             lag = (hasHole ? 1 : 0) + (links.anyBetterLog(good, chainBallot, acceptedThrough) ? 1 : 0);
-            dueNs = nowNs + waitNs() + (leavesItToOthers(nowNs) ? TIMEOUTS_WITHOUT_ROOM * leaderTimeoutNs : 0);
+            dueNs = nowNs + waitNs() + (shouldLetOthersLead(nowNs) ? TIMEOUTS_WITHOUT_SPACE * leaderTimeoutNs : 0);
         }
         // Allow time for a better candidate's prepare to arrive, using the latest round trip estimate.
         if (nowNs < dueNs + lag * times.longestRoundTripNs(good))
@@ -295,18 +298,18 @@ public final class Elector
      */
     public long successors(final long nowNs)
     {
-        final long withRoom = links.withRoom(nowNs);
-        return MemberSet.size(withRoom) >= group.quorum().phase2() ?
-            withRoom & links.quorumConnected() : MemberSet.EMPTY;
+        final long withSpace = links.withSpace(nowNs);
+        return MemberSet.size(withSpace) >= group.quorum().phase2() ?
+            withSpace & links.quorumConnected() : MemberSet.EMPTY;
     }
 
     /**
      * Whether this member's journal is full and another voter could lead. A leader with a full journal cannot accept
      * commands.
      */
-    private boolean leavesItToOthers(final long nowNs)
+    private boolean shouldLetOthersLead(final long nowNs)
     {
-        return room.isFull() && successors(nowNs) != MemberSet.EMPTY;
+        return space.isFull() && successors(nowNs) != MemberSet.EMPTY;
     }
 
     public long followedBallot()
@@ -321,7 +324,7 @@ public final class Elector
         final long others = MemberSet.without(good, memberId);
         for (int peer = MemberSet.first(others); peer != MemberSet.NOBODY; peer = MemberSet.next(others, peer))
         {
-            count += links.saysLeaderAlive(peer) ? 0 : 1;
+            count += links.reportsLeaderAlive(peer) ? 0 : 1;
         }
         return count;
     }

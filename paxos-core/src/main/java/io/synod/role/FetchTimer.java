@@ -10,11 +10,11 @@ import io.synod.protocol.MemberSet;
 public final class FetchTimer
 {
     /**
-     * Accepts may keep arriving indefinitely, so they can extend the wait for a fetch to at most this many timeouts.
+     * The longest wait for a response that is queued behind accepts, in timeouts. Accepts may keep arriving forever.
      */
-    private static final int MAX_TIMEOUTS_BEHIND_ACCEPTS = 8;
+    private static final int MAX_TIMEOUTS_WHILE_QUEUED = 8;
 
-    /** One round trip for the request and its response, and two for the transport to detect and repair a loss. */
+    /** The round trips to allow: one for the request and its response, and two for the transport to repair a loss. */
     private static final int ROUND_TRIPS_TO_RESPOND = 3;
 
     private final LinkTimes times;
@@ -57,8 +57,8 @@ public final class FetchTimer
 
     /**
      * Called when an entry arrives that is {@code slotsAhead} after the next one. Returns whether this shows that the
-     * next entry was lost. It does not if the entry may belong to an earlier fetch, because the current response is
-     * then still queued behind it.
+     * next entry was lost. An entry that may belong to an earlier fetch does not show that, because the current
+     * response is then still queued behind it.
      */
     public boolean onOther(final int from, final long slotsAhead, final long nowNs)
     {
@@ -97,14 +97,14 @@ public final class FetchTimer
             return nowNs - progressNs >= timeoutNs;
         }
         final long deliveryNs = times.deliveryNs(peer, nowNs);
-        final long patientNs = Math.max(timeoutNs + deliveryNs, ROUND_TRIPS_TO_RESPOND * times.roundTripNs(peer));
-        final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < patientNs &&
-            nowNs - progressNs < MAX_TIMEOUTS_BEHIND_ACCEPTS * patientNs;
+        final long allowedNs = Math.max(timeoutNs + deliveryNs, ROUND_TRIPS_TO_RESPOND * times.roundTripNs(peer));
+        final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < allowedNs &&
+            nowNs - progressNs < MAX_TIMEOUTS_WHILE_QUEUED * allowedNs;
         // Backoff is meant for slow links. It must not multiply the time to repair a loss, because an election may be
         // waiting.
         final long repairNs = deliveryNs > 0 ? times.repairNs() : 0;
         return !isQueued &&
-            nowNs - progressNs >= repairNs + times.backedOffNs(peer, patientNs - repairNs, expiries, nowNs);
+            nowNs - progressNs >= repairNs + times.backedOffNs(peer, allowedNs - repairNs, expiries, nowNs);
     }
 
     /**
@@ -112,7 +112,7 @@ public final class FetchTimer
      * late, and its entries would then arrive twice. To cancel, this sends a one-slot fetch, which replaces the earlier
      * one at the peer. Returns whether that fetch was sent.
      */
-    public boolean cutShort(
+    public boolean cancelRest(
         final Outbox outbox, final long fromSlot, final long slotLimit, final int next, final long nowNs)
     {
         return next != peer && fromSlot + 1 < slotLimit && times.isMeasured(peer) && !times.isDown(peer, nowNs) &&

@@ -10,8 +10,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
 /**
- * Serves peers' fetches. It keeps one range per peer, and sends a few entries per duty cycle so as not to delay this
- * member's own work. A peer's new fetch replaces its previous one.
+ * Serves peers' fetches, with one <em>fill</em> message per entry. It keeps one range per peer, and sends a few entries
+ * per duty cycle so as not to delay this member's own work. A peer's new fetch replaces its previous one.
  */
 @Internal
 public final class FillSource

@@ -18,15 +18,18 @@ public final class JournalSpace
      */
     static final long LATE_NS = 400_000_000L;
 
-    private static final long HAS_ROOM = Long.MAX_VALUE;
+    private static final long HAS_SPACE = Long.MAX_VALUE;
 
     private final Journal journal;
     private final int maxBatchLength;
-    private long lackingSinceNs = HAS_ROOM;
-    private boolean isExcused;
+    private long lackingSinceNs = HAS_SPACE;
+    private boolean hasDiscountedPause;
     private boolean isFull;
 
-    /** The journal has space if the longest batch fits, because a leader must be able to take any command. */
+    /**
+     * Creates a tracker for which the journal has space only if the longest batch fits, because a leader must be able
+     * to take any command.
+     */
     public JournalSpace(final Journal journal, final int maxBatchLength)
     {
         this.journal = journal;
@@ -37,14 +40,14 @@ public final class JournalSpace
     {
         if (journal.prepareRoom(maxBatchLength))
         {
-            lackingSinceNs = HAS_ROOM;
-            isExcused = false;
+            lackingSinceNs = HAS_SPACE;
+            hasDiscountedPause = false;
         }
-        else if (lackingSinceNs == HAS_ROOM)
+        else if (lackingSinceNs == HAS_SPACE)
         {
             lackingSinceNs = nowNs;
         }
-        isFull = lackingSinceNs != HAS_ROOM && nowNs - lackingSinceNs >= LATE_NS;
+        isFull = lackingSinceNs != HAS_SPACE && nowNs - lackingSinceNs >= LATE_NS;
     }
 
     /**
@@ -53,17 +56,17 @@ public final class JournalSpace
      */
     public void onPause(final long pauseNs)
     {
-        if (lackingSinceNs != HAS_ROOM && !isExcused)
+        if (lackingSinceNs != HAS_SPACE && !hasDiscountedPause)
         {
             lackingSinceNs += pauseNs;
-            isExcused = true;
+            hasDiscountedPause = true;
         }
     }
 
     /** Whether there is no space right now, which is reason enough to prefer another leader. */
     public boolean isLacking()
     {
-        return lackingSinceNs != HAS_ROOM;
+        return lackingSinceNs != HAS_SPACE;
     }
 
     /** Whether space has been lacking for so long that the disk is considered full. */

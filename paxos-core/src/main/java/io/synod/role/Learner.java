@@ -27,11 +27,15 @@ public final class Learner
     private final Entry scratch = new Entry();
 
     /**
-     * Inclusive. It decreases only at a restart, which resumes at the last slot that the journal records as decided.
+     * The last slot of the decided prefix. It decreases only at a restart, which resumes at the last slot that the
+     * journal records as decided.
      */
     private long decidedThrough = Slot.NONE;
     private long nextSequence = 1;
-    /** Starts at 0, so that a clock set before 1970 yields time 0. Times in messages must not be negative. */
+    /**
+     * The time of the last decided entry. It starts at 0, because times in messages must not be negative even if a
+     * clock is set before 1970.
+     */
     private long lastTimeNs;
     /** The greatest ballot of the entries up to {@code decidedThrough}. */
     private long greatestBallot = Ballot.NONE;
@@ -86,10 +90,10 @@ public final class Learner
     }
 
     /**
-     * Returns the last slot that this member may treat as decided, given a leader's {@code decidedThrough}. Only a
-     * chain at the leader's ballot is known to have the leader's values. If slots below the chain are missing, no
-     * progress is possible, even if the journal has older entries for them. Returns {@link #decidedThrough()} if
-     * nothing new is decided.
+     * Returns the last slot that this member may treat as decided, given a leader's {@code decidedThrough}. Only the
+     * acceptor's <em>chain</em>, its consecutive slots at the leader's ballot, is known to have the leader's values. If
+     * slots before the chain are missing (a <em>hole</em>), no progress is possible, even if the journal has older
+     * entries for them. Returns {@link #decidedThrough()} if nothing new is decided.
      */
     public long provedBy(final Acceptor acceptor, final long ballot, final long leaderDecided)
     {

@@ -69,7 +69,8 @@ public final class LinkTimes
     }
 
     /**
-     * Samples the heartbeats received since the last call. The core does not know the current time when they arrive.
+     * Takes round trip samples from the heartbeats received since the last call. That cannot be done on arrival,
+     * because the core is given the current time only here.
      */
     public void work(final long nowNs)
     {
@@ -103,11 +104,11 @@ public final class LinkTimes
     /** The {@link Heartbeat#echoNs} for a peer. */
     public long echoNs(final int peer, final long nowNs)
     {
-        final long heldNs = nowNs - arrivedNs[peer];
+        final long ageNs = nowNs - arrivedNs[peer];
         // Omit an old echo. Pulses can keep a peer alive for hours, during which the two clocks drift apart by more
         // than a round trip.
-        final boolean isRecent = heldNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs();
-        return sentNs[peer] != 0 && isRecent && links.isHeard(peer, nowNs) ? sentNs[peer] + heldNs : 0;
+        final boolean isRecent = ageNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs();
+        return sentNs[peer] != 0 && isRecent && links.isHeard(peer, nowNs) ? sentNs[peer] + ageNs : 0;
     }
 
     /** The estimated round trip; 0 if there is none. */
@@ -172,7 +173,10 @@ public final class LinkTimes
         return (int)Math.min(MAX_FETCH_FACTOR, 1 + roundTripNs(peer) / ROUND_TRIP_PER_FETCH_NS);
     }
 
-    /** Always false for a peer on an older release, whose heartbeats may merely be queued behind its entries. */
+    /**
+     * Whether the link to a peer is down. Always false for a peer on an older release, whose heartbeats may merely be
+     * queued behind its entries.
+     */
     boolean isDown(final int peer, final long nowNs)
     {
         return isMeasured(peer) && !links.isGood(peer, nowNs);

@@ -36,9 +36,9 @@ public final class Links
     private final long[] decisionDelayNs = new long[LIMIT];
     private final int[] priorities = new int[LIMIT];
     private long leaderAlive;
-    private long excused;
+    private long pauseDiscounted;
     private long quorumConnected;
-    private long lackRoom;
+    private long withoutSpace;
 
     public Links(final int memberId, final Group group, final long leaderTimeoutNs)
     {
@@ -53,7 +53,7 @@ public final class Links
     {
         heardNs[from] = nowNs;
         digests[from] = group.digest(from);
-        excused = MemberSet.without(excused, from);
+        pauseDiscounted = MemberSet.without(pauseDiscounted, from);
         heardBy[from] = heartbeat.heard();
         promisedBallots[from] = heartbeat.promisedBallot();
         leaderBallots[from] = heartbeat.leaderBallot();
@@ -68,7 +68,8 @@ public final class Links
             MemberSet.with(leaderAlive, from) : MemberSet.without(leaderAlive, from);
         quorumConnected = heartbeat.quorumConnected() ?
             MemberSet.with(quorumConnected, from) : MemberSet.without(quorumConnected, from);
-        lackRoom = heartbeat.lacksRoom() ? MemberSet.with(lackRoom, from) : MemberSet.without(lackRoom, from);
+        withoutSpace = heartbeat.lacksRoom() ? MemberSet.with(withoutSpace, from) :
+            MemberSet.without(withoutSpace, from);
     }
 
     /**
@@ -80,12 +81,13 @@ public final class Links
         if (isHeard(from, nowNs))
         {
             heardNs[from] = Math.max(heardNs[from], nowNs);
-            excused = MemberSet.without(excused, from);
+            pauseDiscounted = MemberSet.without(pauseDiscounted, from);
         }
     }
 
     /**
-     * Called when a pulse repeats a peer's last heartbeat. It shows that the peer is alive, but answers no read round.
+     * Called when a node-wide pulse repeats a peer's last heartbeat. It shows that the peer is alive, but answers no
+     * read round.
      */
     void onRepeat(final int from, final long pulseNs)
     {
@@ -99,12 +101,12 @@ public final class Links
      */
     public void onPause(final long sinceNs, final long nowNs, final long pulsing)
     {
-        final long toExcuse = heard(sinceNs) & group.peersOf(memberId) & ~pulsing & ~excused;
-        for (int peer = MemberSet.first(toExcuse); peer != MemberSet.NOBODY; peer = MemberSet.next(toExcuse, peer))
+        final long peers = heard(sinceNs) & group.peersOf(memberId) & ~pulsing & ~pauseDiscounted;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             heardNs[peer] += nowNs - sinceNs;
         }
-        excused |= toExcuse;
+        pauseDiscounted |= peers;
     }
 
     /** The {@link MemberSet} heard within the leader timeout, this member included. */
@@ -155,20 +157,20 @@ public final class Links
     }
 
     /** The other voters among {@link #good} that have journal space for commands. */
-    public long withRoom(final long nowNs)
+    public long withSpace(final long nowNs)
     {
-        return MemberSet.without(goodVoters(nowNs), memberId) & ~lackRoom;
+        return MemberSet.without(goodVoters(nowNs), memberId) & ~withoutSpace;
     }
 
     /** The peers whose last heartbeats reported no journal space for commands. */
-    public long lackRoom()
+    public long withoutSpace()
     {
-        return lackRoom;
+        return withoutSpace;
     }
 
     public boolean isHeard(final int peer, final long nowNs)
     {
-        // A heartbeat from an earlier incarnation does not count for the current one.
+        // A heartbeat from an earlier incarnation (data directory) of the peer does not count for the current one.
         return nowNs - heardNs[peer] < leaderTimeoutNs && digests[peer] == group.digest(peer);
     }
 
@@ -184,12 +186,12 @@ public final class Links
         return nowNs - heardNs[peer];
     }
 
-    public boolean saysQuorumConnected(final int peer)
+    public boolean reportsQuorumConnected(final int peer)
     {
         return MemberSet.contains(quorumConnected, peer);
     }
 
-    public boolean saysLeaderAlive(final int peer)
+    public boolean reportsLeaderAlive(final int peer)
     {
         return MemberSet.contains(leaderAlive, peer);
     }
@@ -257,7 +259,8 @@ public final class Links
     }
 
     /**
-     * Whether any of these peers has a more up-to-date log, comparing the chain's ballot first and then its last slot.
+     * Whether any of these peers has a more up-to-date log, comparing first the ballot of its accepted slots and then
+     * the last of those slots, as Raft compares term and index.
      */
     public boolean anyBetterLog(final long members, final long chainBallot, final long acceptedThrough)
     {
@@ -273,7 +276,7 @@ public final class Links
         return false;
     }
 
-    /** The peers that hold more decided slots than this member, and have good links to it. */
+    /** The peers that have more decided slots than this member, and have good links to it. */
     public long ahead(final long decidedThrough, final long nowNs)
     {
         final long goodPeers = MemberSet.without(good(nowNs), memberId);

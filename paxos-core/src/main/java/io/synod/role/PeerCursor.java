@@ -10,13 +10,14 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * The leader's replication state for one peer, like Raft's {@code nextIndex} and {@code matchIndex}. Under back
- * pressure the cursor stays in place. A peer that lags by more than a window, or returns from an outage, gets the
- * newest slots immediately so that its votes count again. It fetches the older slots itself ({@link CatchUp}).
+ * The leader's replication state for one peer, like Raft's {@code nextIndex} and {@code matchIndex}. The leader sends
+ * the peer a <em>stream</em> of consecutive slots. Under back pressure the cursor stays in place. A peer that lags by
+ * more than a window, or returns from an outage, gets the newest slots immediately so that its votes count again. The
+ * skipped slots are a <em>hole</em>, which the peer fetches itself ({@link CatchUp}).
  * <p>
  * Silence may only mean that the link is slow. So unless little is in flight, the leader resends nothing until the peer
- * reports a gap in response to a <em>probe</em>: a {@code reAccept}, which has no body and arrives after everything
- * else.
+ * reports a gap in response to a <em>probe</em>: a {@code reAccept}, which has no body and arrives after everything in
+ * flight.
  */
 @Internal
 public final class PeerCursor
@@ -40,7 +41,7 @@ public final class PeerCursor
     private final LinkTimes times;
     private final Entry scratch = new Entry();
 
-    /** First slot of the stream to this peer; never below the first slot of the leader's chain. */
+    /** First slot of the stream to this peer; never below the first slot that the leader proposed at its ballot. */
     private long chainFrom;
     private long nextSlot;
     private long ackedThrough;
@@ -70,7 +71,8 @@ public final class PeerCursor
      */
     private boolean wasDown;
     /**
-     * Whether the peer has reported staged slots. If so, its response to a probe of a staged slot indicates no loss.
+     * Whether the peer has reported <em>staged</em> slots: recovered ones that it has stored, but cannot acknowledge
+     * until the last of them arrives. If so, its response to a probe of a staged slot indicates no loss.
      */
     private boolean isReporting;
     /**
@@ -105,7 +107,7 @@ public final class PeerCursor
         startStream(firstUndecided, nowNs);
     }
 
-    /** Called when the peer acknowledges the chain up to a slot. */
+    /** Called when the peer acknowledges the stream up to a slot. */
     public void onAccepted(final long acceptedThrough, final long nowNs)
     {
         ackedThrough = Math.max(ackedThrough, acceptedThrough);
@@ -148,7 +150,7 @@ public final class PeerCursor
         else if (isProbeOpen)
         {
             rewoundNs = nowNs;
-            rewind(Math.max(wanted, firstUnvouched()), nowNs);
+            rewind(Math.max(wanted, firstUnacked()), nowNs);
         }
         else if (wanted == expectedSlot && ++gapCount >= GAPS_TO_REWIND &&
             nowNs - rewoundNs >= times.retransmitNs(peer))
@@ -169,7 +171,7 @@ public final class PeerCursor
     public int send(final Pipeline pipeline, final Campaign campaign, final long nowNs)
     {
         final long decidedThrough = pipeline.decidedThrough();
-        final boolean isAwaited = Math.min(firstUnvouched(), expectedSlot) < nextSlot;
+        final boolean isAwaited = Math.min(firstUnacked(), expectedSlot) < nextSlot;
         if (isAwaited && nowNs - progressNs >= times.backedOffNs(peer, times.retransmitNs(peer), probes, nowNs))
         {
             onSilence(pipeline, nowNs);
@@ -211,7 +213,7 @@ public final class PeerCursor
     /** Whether the peer has acknowledged its whole stream. */
     public boolean isDrained(final Pipeline pipeline)
     {
-        return nextSlot >= pipeline.nextSlot() && Math.min(firstUnvouched(), expectedSlot) >= nextSlot;
+        return nextSlot >= pipeline.nextSlot() && Math.min(firstUnacked(), expectedSlot) >= nextSlot;
     }
 
     public void sentDecided(final long decidedThrough)
@@ -236,9 +238,9 @@ public final class PeerCursor
     }
 
     /**
-     * Whether the peer has returned from an outage, and there is an undecided entry to restart its stream with, which
-     * reveals its hole. The stream skips the decided slots, because the peer may have started fetching them before it
-     * heard this leader.
+     * Whether the peer has returned from an outage, and there is an undecided entry to restart its stream with. That
+     * entry shows the peer that it has a hole. The stream skips the decided slots, because the peer may have started
+     * fetching them before it heard this leader.
      */
     private boolean checkReturn(final Pipeline pipeline, final long nowNs)
     {
@@ -279,16 +281,16 @@ public final class PeerCursor
     }
 
     /** The first unacknowledged slot. Retransmission starts here, because a crash of the peer can lose such slots. */
-    private long firstUnvouched()
+    private long firstUnacked()
     {
         return Math.max(ackedThrough + 1, chainFrom);
     }
 
     private void onSilence(final Pipeline pipeline, final long nowNs)
     {
-        if (!isMuchInFlight() || !journal.read(firstUnvouched(), scratch))
+        if (!isMuchInFlight() || !journal.read(firstUnacked(), scratch))
         {
-            rewind(firstUnvouched(), nowNs);
+            rewind(firstUnacked(), nowNs);
             return;
         }
         progressNs = nowNs;
@@ -300,7 +302,7 @@ public final class PeerCursor
             probes = times.isDown(peer, nowNs) ? 0 : Math.min(probes + 1, LinkTimes.MAX_BACKOFF);
             isProbeOpen = true;
             final long unreported = Math.min(expectedSlot, nextSlot - 1);
-            if (isReporting && unreported > firstUnvouched() && journal.read(unreported, scratch))
+            if (isReporting && unreported > firstUnacked() && journal.read(unreported, scratch))
             {
                 probe(pipeline);
             }
@@ -317,7 +319,7 @@ public final class PeerCursor
     private boolean isMuchInFlight()
     {
         long bytes = 0;
-        for (long slot = firstUnvouched(); slot < nextSlot && journal.read(slot, scratch); slot++)
+        for (long slot = firstUnacked(); slot < nextSlot && journal.read(slot, scratch); slot++)
         {
             bytes += ACCEPT_LENGTH + scratch.length();
             if (bytes > LinkTimes.SHORT_LENGTH)

@@ -17,6 +17,7 @@ public final class Pipeline
     private final Limits limits;
     private final AckTable acks;
     private long ballot = Ballot.NONE;
+    /** The first slot proposed at this ballot, and the last of the slots that were recovered from earlier ballots. */
     private long chainFrom;
     private long recoveryEnd;
     private long proposedThrough;

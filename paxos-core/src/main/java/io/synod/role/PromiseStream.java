@@ -17,7 +17,7 @@ public final class PromiseStream
 {
     /**
      * The maximum number of slots that one part covers. It bounds the time to produce a part, because empty slots add
-     * no headers, and a chain may start far above other entries.
+     * no headers, and a lagging member may have a long run of them before its newest entries.
      */
     private static final int MAX_PART_SLOTS = 1 << 16;
 

@@ -23,9 +23,9 @@ import io.synod.session.SessionTable;
 
 /**
  * Creates a leader's entries: numbers the commands, and writes each batch in place at the journal's tail. A session
- * table deduplicates requests. It covers undecided slots too, because a client may retry before its first attempt is
- * decided. Each {@code make} method returns an entry without its checksum, which the journal adds, or null if the
- * journal is full.
+ * table deduplicates requests. It covers the leader's whole <em>chain</em>, all slots that it has proposed, decided or
+ * not, because a client may retry before its first attempt is decided. Each {@code make} method returns an entry
+ * without its checksum, which the journal adds, or null if the journal is full.
  */
 @Internal
 public final class Proposer

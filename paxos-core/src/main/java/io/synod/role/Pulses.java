@@ -47,13 +47,13 @@ public final class Pulses
     /** The nodes whose pulses arrive, and the subset that also receives this node's pulses. */
     private long heard;
     private long linked;
-    private long excused;
+    private long pauseDiscounted;
     private long due;
     private boolean isStarted;
     private long nowNs;
     private long nextNs;
 
-    /** The seed must differ each time the node starts. */
+    /** Creates the detector. The seed must differ each time the node starts. */
     public Pulses(final int memberId, final Timing timing, final long seed, final Owner owner)
     {
         this.memberId = memberId;
@@ -83,7 +83,7 @@ public final class Pulses
             isRenewed |= checkRenewal(from, pulse);
             linked = MemberSet.with(linked, from);
             linkedNs[from] = nowNs;
-            excused = MemberSet.without(excused, from);
+            pauseDiscounted = MemberSet.without(pauseDiscounted, from);
         }
         if (isRenewed)
         {
@@ -124,7 +124,7 @@ public final class Pulses
         }
         else if (now - nowNs >= timing.leaderTimeoutNs() / 2)
         {
-            excuse(now - nowNs);
+            discountPause(now - nowNs);
         }
         nowNs = now;
         for (int peer = MemberSet.first(heard); peer != MemberSet.NOBODY; peer = MemberSet.next(heard, peer))
@@ -141,15 +141,15 @@ public final class Pulses
     }
 
     /** As in {@link Links#onPause}: one pause of this process does not count as a peer's silence. */
-    private void excuse(final long pauseNs)
+    private void discountPause(final long pauseNs)
     {
-        final long peers = heard & ~excused;
+        final long peers = heard & ~pauseDiscounted;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             heardNs[peer] += pauseNs;
             linkedNs[peer] += pauseNs;
         }
-        excused |= peers;
+        pauseDiscounted |= peers;
     }
 
     private void watch(final int peer)

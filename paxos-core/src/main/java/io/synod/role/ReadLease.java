@@ -27,9 +27,9 @@ public final class ReadLease
     private int grantedEpoch;
     private long fromNs;
     private long untilNs;
-    private long holdNs;
+    private long delayNs;
     private long electedNs;
-    private long heldFromNs;
+    private long delayFromNs;
 
     public ReadLease(final int memberId, final Group group, final Links links)
     {
@@ -50,41 +50,42 @@ public final class ReadLease
     }
 
     /**
-     * Called when this member wins an election. {@code nowNs} may be stale, so the wait starts at the next later time.
+     * Called when this member wins an election. {@code nowNs} may be stale, so the delay starts only when {@link
+     * #checkWaiting} sees a later time.
      */
     public void onElected(final long nowNs)
     {
         // An earlier leader's lease may be based on a duration that this member no longer has configured. A voter that
         // confirmed that lease has also voted in this election, and has reported its own duration since.
-        holdNs = durationNs;
+        delayNs = durationNs;
         final long others = MemberSet.without(group.voters(), memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            holdNs = Math.max(holdNs, links.decisionDelayNs(id));
+            delayNs = Math.max(delayNs, links.decisionDelayNs(id));
         }
         if (others == MemberSet.EMPTY)
         {
-            holdNs = 0;
+            delayNs = 0;
         }
         electedNs = nowNs;
-        heldFromNs = NOT_YET;
+        delayFromNs = NOT_YET;
     }
 
     /** Whether an earlier leader may still be serving reads, so that nothing new may be decided. */
     public boolean checkWaiting(final long nowNs)
     {
-        if (holdNs > 0)
+        if (delayNs > 0)
         {
-            if (heldFromNs == NOT_YET && nowNs > electedNs)
+            if (delayFromNs == NOT_YET && nowNs > electedNs)
             {
-                heldFromNs = nowNs;
+                delayFromNs = nowNs;
             }
-            if (heldFromNs != NOT_YET && nowNs - heldFromNs >= holdNs)
+            if (delayFromNs != NOT_YET && nowNs - delayFromNs >= delayNs)
             {
-                holdNs = 0;
+                delayNs = 0;
             }
         }
-        return holdNs > 0;
+        return delayNs > 0;
     }
 
     /**

@@ -29,7 +29,7 @@ public final class ReadRounds
     private long sentNs;
     private long answered;
 
-    /** {@code retryNs} is the time after which an unanswered round is sent again. */
+    /** Creates the rounds of one member. An unanswered round is sent again after {@code retryNs}. */
     public ReadRounds(
         final int memberId, final Group group, final Links links, final ReadLease lease, final long retryNs)
     {
@@ -82,7 +82,7 @@ public final class ReadRounds
             {
                 current = wanted;
             }
-            // Resend the same round. With a new one, responses slower than the interval would never count.
+            // Resend the same round. With a new one, responses slower than the interval would never confirm a round.
             final boolean isLate = nowNs - sentNs >= retryNs;
             if (isLate)
             {

@@ -13,7 +13,7 @@ import io.synod.protocol.Verify;
 /**
  * For each slot of a campaign, the value that was accepted at the highest ballot, and the members that have it: "the
  * highest-numbered proposal among the responses" of Lamport, "Paxos Made Simple" 2.2, phase 2a. The arrays grow only
- * when a candidate lacks more slots than they can hold.
+ * when a candidate lacks more slots than they have capacity for.
  */
 final class RecoveredSlots
 {
@@ -128,8 +128,8 @@ final class RecoveredSlots
     }
 
     /**
-     * Whether some copy of the entry is damaged, and either no member has an intact copy or one has lost the header
-     * too.
+     * Whether some copy of the entry is damaged, and either no member has an intact copy or a member has also lost the
+     * entry's header, and with it the ballot.
      */
     boolean isInDoubt(final long slot)
     {

@@ -7,8 +7,9 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 
 /**
- * The recovered slots of a new ballot. They are kept apart from the chain until the slot {@code recoveryEnd} has
- * arrived.
+ * The slots that a new leader has recovered from earlier ballots and proposes again. The acceptor keeps them apart from
+ * its <em>chain</em>, the slots accepted so far, until the last of them (the <em>recovery end</em>) has arrived. They
+ * then replace the chain atomically.
  */
 final class StagedChain
 {

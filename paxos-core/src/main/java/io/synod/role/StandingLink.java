@@ -5,8 +5,8 @@ import io.synod.protocol.Heartbeat;
 
 /**
  * The heartbeat state between one replica and one peer. Each change of content gets a new serial, and each heartbeat
- * echoes the last serial that its sender received. A heartbeat is resent until its serial is echoed; from then on,
- * pulses repeat it.
+ * echoes the last serial that its sender received. A heartbeat is resent until its serial is echoed; from then on it is
+ * <em>standing</em>: node-wide {@link Pulses} repeat it.
  */
 final class StandingLink
 {

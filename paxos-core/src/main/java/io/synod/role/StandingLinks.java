@@ -8,8 +8,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Lets a named log's replica omit heartbeats that its peers already have, and treat {@link Pulses} from their nodes as
- * repeats of their last heartbeats ({@code docs/internals/idle-logs.md}). Any thread may create it; afterwards only the
- * thread that runs the replicas may use it.
+ * repeats of their last heartbeats ({@code docs/internals/idle-logs.md}). Such a heartbeat is called <em>standing</em>.
+ * Any thread may create this object; afterwards only the thread that runs the replicas may use it.
  */
 @Internal
 public final class StandingLinks
@@ -142,7 +142,7 @@ public final class StandingLinks
         return overdue;
     }
 
-    /** Adds the serials to a heartbeat for a peer, and returns whether the peer needs it. */
+    /** Adds the serial numbers (see {@link StandingLink}) to a heartbeat, and returns whether the peer needs it. */
     public boolean stamp(final int peer, final Heartbeat heartbeat)
     {
         final StandingLink link = to(peer);

@@ -5,7 +5,7 @@
  * exceptions are two pairs: {@code DurabilityGate} has a {@code PromiseStream}, and {@code Elector} has {@code Links}.
  *
  * <pre>
- *   Acceptor        what was promised and accepted (the chain)     DurabilityGate  replies held until durable
+ *   Acceptor        what was promised and accepted                 DurabilityGate  defers responses until durable
  *   PromiseStream   headers of a promise, part by part             Learner         what is decided, applied to sessions
  *   Campaign        phase 1 and the recovered slots                Elector, Links  who is alive, when to campaign
  *   Proposer        makes batches of commands                      Pipeline        window and votes of phase 2

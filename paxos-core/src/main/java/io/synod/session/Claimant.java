@@ -2,7 +2,7 @@
 package io.synod.session;
 
 /**
- * The client that saves or removes the position of a named subscription.
+ * The client that saves or removes the position of a named subscription, or that claims a producer's name.
  *
  * @param name            becomes the owner of a subscription that has none; empty for a client without credentials.
  * @param isAdministrator whether it may also move and remove the subscriptions of others.

@@ -3,10 +3,10 @@ package io.synod.session;
 
 /**
  * A client's request for a session under a producer's name. It always specifies an epoch, so a delayed request cannot
- * fence a later one.
+ * fence the producer of a later request.
  *
  * @param instance   as in {@link ProducerState}.
- * @param startAfter the last number, used if the log does not know the name.
+ * @param startAfter the number after which commands are numbered if the log does not know the name.
  */
 public record ProducerClaim(String name, Mode mode, long epoch, long instance, long startAfter, long expiryNs)
 {

@@ -20,14 +20,14 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 /**
- * What the log knows about a producer between two of its sessions. While a session is open, its request {@code n} has
- * the number {@code lastNumber() + n}.
+ * What the log knows about a producer between two of its sessions. A producer numbers its commands across all its
+ * sessions: while a session is open, its request {@code n} has the number {@code lastNumber() + n}.
  *
  * @param owner      the client that the name belongs to; empty if there is none.
  * @param instance   a random number that identifies the client object which holds the epoch.
  * @param epochStart the last number before this epoch.
  * @param expiryNs   how long the name is kept without a session.
- * @param recent     must not be changed, because copies of a table share it.
+ * @param recent the last number and the latest sequences. Must not be changed, because copies of a table share it.
  */
 public record ProducerState(
     String name, String owner, long epoch, long instance, long epochStart, long expiryNs, RecentSequences recent)

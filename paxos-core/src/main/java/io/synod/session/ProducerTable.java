@@ -52,7 +52,7 @@ public final class ProducerTable
     }
 
     private final Long2ObjectHashMap<Row> bySession = new Long2ObjectHashMap<>();
-    /** Sorted by name, so that snapshots and digests are the same on all members. */
+    /** The producers, sorted by name, so that snapshots and digests are the same on all members. */
     private Row[] rows = {};
     private int size;
     /** A lower bound for the time at which any name expires. */
@@ -67,7 +67,7 @@ public final class ProducerTable
         return size;
     }
 
-    /** Returns null if the name is unknown, or has expired by this time. */
+    /** Returns a name's row; null if the name is unknown, or has expired by this time. */
     public Row find(final String name, final long timeNs)
     {
         final Row row = get(name);
@@ -80,7 +80,7 @@ public final class ProducerTable
         return i < 0 ? null : rows[i];
     }
 
-    /** Returns the complement of the insertion point if the name is missing. */
+    /** Returns a name's index, or the complement of its insertion point if it is missing. */
     private int indexOf(final String name)
     {
         int from = 0;
@@ -99,7 +99,7 @@ public final class ProducerTable
         return ~from;
     }
 
-    /** The producer of an open session; null if the session is closed, or has none. */
+    /** The producer of an open session; null if the session is closed, or has no producer. */
     public ProducerState ofSession(final long sessionId)
     {
         final Row row = bySession.get(sessionId);
@@ -167,21 +167,21 @@ public final class ProducerTable
         put(new Row(state, sessionId, timeNs));
     }
 
-    /** Called when the session in bucket {@code place} closes. Adds its requests to its producer's numbers. */
-    void onClosing(final SessionTable sessions, final int place, final long timeNs)
+    /** Called when the session in bucket {@code bucket} closes. Adds its requests to its producer's numbers. */
+    void onClosing(final SessionTable sessions, final int bucket, final long timeNs)
     {
-        final Row row = bySession.remove(sessions.sessionIdAt(place));
+        final Row row = bySession.remove(sessions.sessionIdAt(bucket));
         if (row == null)
         {
             return;
         }
-        final long lastRequestId = sessions.lastRequestIdAt(place);
-        final long forgotten = lastRequestId - sessions.rememberedAt(place);
+        final long lastRequestId = sessions.lastRequestIdAt(bucket);
+        final long forgotten = lastRequestId - sessions.rememberedAt(bucket);
         final RecentSequences recent = row.state.recent().copy();
         recent.skip(forgotten);
         for (long requestId = forgotten + 1; requestId <= lastRequestId; requestId++)
         {
-            recent.add(sessions.sequenceAt(place, requestId));
+            recent.add(sessions.sequenceAt(bucket, requestId));
         }
         put(new Row(row.state.with(recent), NO_SESSION, timeNs));
     }

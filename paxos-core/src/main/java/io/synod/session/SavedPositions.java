@@ -59,17 +59,17 @@ public final class SavedPositions
     /** Applies the next decided {@code SUBSCRIPTION} entry, which changes a position or an owner. */
     public void onEntry(final Entry entry)
     {
-        take(entry.buffer(), entry.offset(), entry.timeNs());
+        apply(entry.buffer(), entry.offset(), entry.timeNs());
     }
 
-    private void take(final DirectBuffer body, final int offset, final long timeNs)
+    private void apply(final DirectBuffer body, final int offset, final long timeNs)
     {
         final long nextSequence = SubscriptionDescriptor.nextSequence(body, offset);
         final int nameOffset = offset + SubscriptionDescriptor.HEADER_LENGTH;
         final int nameLength = SubscriptionDescriptor.nameLength(body, offset);
         if (nextSequence == SubscriptionDescriptor.REMOVED && OwnerRecord.is(body, nameOffset, nameLength))
         {
-            takeOwner(body, nameOffset, nameLength);
+            applyOwner(body, nameOffset, nameLength);
             return;
         }
         int i = find(body, nameOffset, nameLength);
@@ -95,7 +95,7 @@ public final class SavedPositions
         saved.timeNs = timeNs;
     }
 
-    private void takeOwner(final DirectBuffer record, final int offset, final int length)
+    private void applyOwner(final DirectBuffer record, final int offset, final int length)
     {
         for (final Saved saved : all)
         {
@@ -253,7 +253,7 @@ public final class SavedPositions
         {
             final long timeNs = copy.getLong(at, LITTLE_ENDIAN);
             at += Long.BYTES;
-            take(copy, at, timeNs);
+            apply(copy, at, timeNs);
             at += SubscriptionDescriptor.alignedLength(SubscriptionDescriptor.nameLength(copy, at));
         }
     }

@@ -105,9 +105,9 @@ public final class SessionTable
     }
 
     /** The id of the session in a bucket below {@link #capacity}; 0 if the bucket is free. */
-    public long sessionIdAt(final int place)
+    public long sessionIdAt(final int bucket)
     {
-        return ids[place];
+        return ids[bucket];
     }
 
     /** The request id that a session must use next, from 1, or {@link Proposal#SESSION_UNKNOWN}. */
@@ -349,7 +349,7 @@ public final class SessionTable
         {
             grow();
         }
-        final int i = freePlace(sessionId);
+        final int i = freeBucket(sessionId);
         ids[i] = sessionId;
         lastRequestIds[i] = 0;
         lastTimesNs[i] = timeNs;
@@ -359,7 +359,7 @@ public final class SessionTable
         return i;
     }
 
-    private int freePlace(final long sessionId)
+    private int freeBucket(final long sessionId)
     {
         int i = home(sessionId);
         while (ids[i] != FREE)
@@ -387,7 +387,7 @@ public final class SessionTable
         {
             if (oldIds[from] != FREE)
             {
-                final int to = freePlace(oldIds[from]);
+                final int to = freeBucket(oldIds[from]);
                 ids[to] = oldIds[from];
                 lastRequestIds[to] = oldRequestIds[from];
                 lastTimesNs[to] = oldTimesNs[from];
@@ -403,23 +403,23 @@ public final class SessionTable
      */
     private void close(final long sessionId, final long timeNs)
     {
-        int hole = find(sessionId);
-        if (hole == NOT_FOUND)
+        int vacant = find(sessionId);
+        if (vacant == NOT_FOUND)
         {
             return;
         }
-        beforeChange(hole);
-        producers.onClosing(this, hole, timeNs);
+        beforeChange(vacant);
+        producers.onClosing(this, vacant, timeNs);
         openSessions--;
-        ids[hole] = FREE;
-        sequences[hole] = null;
-        int i = hole + 1 & mask;
+        ids[vacant] = FREE;
+        sequences[vacant] = null;
+        int i = vacant + 1 & mask;
         while (ids[i] != FREE)
         {
-            if ((i - home(ids[i]) & mask) >= (i - hole & mask))
+            if ((i - home(ids[i]) & mask) >= (i - vacant & mask))
             {
-                move(i, hole);
-                hole = i;
+                move(i, vacant);
+                vacant = i;
             }
             i = i + 1 & mask;
         }

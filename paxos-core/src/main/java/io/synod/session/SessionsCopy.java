@@ -31,14 +31,14 @@ public final class SessionsCopy
 
     /** These limit the duration of one step: the bytes that it copies and the buckets that it visits. */
     private static final int STEP_LENGTH = 64 << 10;
-    private static final int STEP_PLACES = 1024;
+    private static final int STEP_BUCKETS = 1024;
 
     private final SessionTable table;
     private final UnsafeBuffer buffer;
 
     /** For each bucket of the table, whether its session still has to be copied. */
     private final boolean[] isPending;
-    private int nextPlace;
+    private int nextBucket;
     private int length;
 
     SessionsCopy(final SessionTable table)
@@ -46,10 +46,10 @@ public final class SessionsCopy
         this.table = table;
         isPending = new boolean[table.capacity()];
         long total = 0;
-        for (int place = 0; place < isPending.length; place++)
+        for (int bucket = 0; bucket < isPending.length; bucket++)
         {
-            isPending[place] = table.sessionIdAt(place) != 0;
-            total += isPending[place] ? HEAD_LENGTH + (long)countAt(place) * Long.BYTES : 0;
+            isPending[bucket] = table.sessionIdAt(bucket) != 0;
+            total += isPending[bucket] ? HEAD_LENGTH + (long)countAt(bucket) * Long.BYTES : 0;
         }
         final DirectBuffer producers = table.producers().copy();
         buffer = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.toIntExact(total + producers.capacity())));
@@ -60,12 +60,12 @@ public final class SessionsCopy
     public boolean step()
     {
         final int lengthLimit = length + STEP_LENGTH;
-        final int placeLimit = Math.min(isPending.length, nextPlace + STEP_PLACES);
-        while (nextPlace < placeLimit && length < lengthLimit)
+        final int bucketLimit = Math.min(isPending.length, nextBucket + STEP_BUCKETS);
+        while (nextBucket < bucketLimit && length < lengthLimit)
         {
-            beforeChange(nextPlace++);
+            beforeChange(nextBucket++);
         }
-        return nextPlace == isPending.length;
+        return nextBucket == isPending.length;
     }
 
     /** The copy, when it is complete, for {@link SessionTable#load}. */
@@ -75,41 +75,41 @@ public final class SessionsCopy
     }
 
     /** Copies the session in a bucket if it is still pending. Called before that session changes. */
-    void beforeChange(final int place)
+    void beforeChange(final int bucket)
     {
-        if (isPending[place])
+        if (isPending[bucket])
         {
-            isPending[place] = false;
-            encode(place);
+            isPending[bucket] = false;
+            encode(bucket);
         }
     }
 
-    private void encode(final int place)
+    private void encode(final int bucket)
     {
-        final long lastRequestId = table.lastRequestIdAt(place);
-        final int count = table.rememberedAt(place);
-        put(table.sessionIdAt(place));
+        final long lastRequestId = table.lastRequestIdAt(bucket);
+        final int count = table.rememberedAt(bucket);
+        put(table.sessionIdAt(bucket));
         put(lastRequestId);
-        put(table.lastTimeNsAt(place));
-        put(countAt(place) | table.ownerAt(place) << Integer.SIZE);
-        if (upperOwnerAt(place) != 0)
+        put(table.lastTimeNsAt(bucket));
+        put(countAt(bucket) | table.ownerAt(bucket) << Integer.SIZE);
+        if (upperOwnerAt(bucket) != 0)
         {
-            put(Long.MIN_VALUE | upperOwnerAt(place));
+            put(Long.MIN_VALUE | upperOwnerAt(bucket));
         }
         for (long requestId = lastRequestId - count + 1; requestId <= lastRequestId; requestId++)
         {
-            put(table.sequenceAt(place, requestId));
+            put(table.sequenceAt(bucket, requestId));
         }
     }
 
-    private int countAt(final int place)
+    private int countAt(final int bucket)
     {
-        return table.rememberedAt(place) + (upperOwnerAt(place) == 0 ? 0 : 1);
+        return table.rememberedAt(bucket) + (upperOwnerAt(bucket) == 0 ? 0 : 1);
     }
 
-    private long upperOwnerAt(final int place)
+    private long upperOwnerAt(final int bucket)
     {
-        return table.ownerAt(place) >>> Integer.SIZE;
+        return table.ownerAt(bucket) >>> Integer.SIZE;
     }
 
     private void put(final long value)
@@ -126,7 +126,7 @@ public final class SessionsCopy
         {
             final long lastRequestId = from.getLong(at + 8, LITTLE_ENDIAN);
             final long countAndOwner = from.getLong(at + 24, LITTLE_ENDIAN);
-            final int place = into.restore(from.getLong(at, LITTLE_ENDIAN), lastRequestId,
+            final int bucket = into.restore(from.getLong(at, LITTLE_ENDIAN), lastRequestId,
                 from.getLong(at + 16, LITTLE_ENDIAN), countAndOwner >>> Integer.SIZE);
             final int count = (int)countAndOwner;
             at += HEAD_LENGTH;
@@ -136,11 +136,11 @@ public final class SessionsCopy
                 final long sequence = from.getLong(at, LITTLE_ENDIAN);
                 if (sequence < 0)
                 {
-                    into.restoreOwner(place, sequence << Integer.SIZE | countAndOwner >>> Integer.SIZE);
+                    into.restoreOwner(bucket, sequence << Integer.SIZE | countAndOwner >>> Integer.SIZE);
                 }
                 else
                 {
-                    into.sequenceAt(place, requestId, sequence);
+                    into.sequenceAt(bucket, requestId, sequence);
                 }
                 at += Long.BYTES;
             }

@@ -5,7 +5,7 @@
  *
  * <pre>
  *   decided entries ---&gt; SessionTable (decided)            on every member
- *   + leader's chain --&gt; SessionTable (chain)              on the leader, answers retries
+ *   + undecided ones --&gt; SessionTable (all proposed)       on the leader, answers retries
  * </pre>
  *
  * May import: protocol.

@@ -145,10 +145,10 @@ final class CampaignTest
         promise(1, parts.get(0));
         promise(1, parts.get(1));
         assertFalse(campaign.hasQuorum());
-        assertFalse(campaign.isWhole(1));
+        assertFalse(campaign.isComplete(1));
         assertEquals(65, campaign.wantedFrom(1));
         promise(1, parts.get(2));
-        assertTrue(campaign.isWhole(1));
+        assertTrue(campaign.isComplete(1));
         assertTrue(campaign.hasQuorum());
     }
 
@@ -160,7 +160,7 @@ final class CampaignTest
         final List<PromisePart> parts = parts(1, 70, B1);
         promise(1, parts.get(0));
         promise(1, parts.get(2));
-        assertFalse(campaign.isWhole(1));
+        assertFalse(campaign.isComplete(1));
         assertEquals(33, campaign.wantedFrom(1));
     }
 
@@ -173,7 +173,7 @@ final class CampaignTest
             campaign.start(OWN, 3, 0);
             promise(0, partFrom(3, 0, 1, 0));
             final List<PromisePart> parts = parts(3, 200, B1);
-            for (int rounds = 0; !campaign.isWhole(1); rounds++)
+            for (int rounds = 0; !campaign.isComplete(1); rounds++)
             {
                 assertTrue(rounds < 200, "seed " + seed);
                 final List<PromisePart> wire = new ArrayList<>(parts);
@@ -235,7 +235,7 @@ final class CampaignTest
         campaign.recover();
         promise(2, part(B1, 1, 3, B1, B1, B1));
         assertEquals(0, campaign.recoveryEnd());
-        assertFalse(campaign.isWhole(2));
+        assertFalse(campaign.isComplete(2));
         campaign.end();
         assertEquals(Stage.IDLE, campaign.stage());
     }
@@ -337,7 +337,7 @@ final class CampaignTest
     {
         campaign.start(OWN, 1, 0);
         promise(1, new PromisePart().summary(B1, 1, 1, 0, 1).range(1, 1L << 40, true));
-        assertFalse(campaign.isWhole(1));
+        assertFalse(campaign.isComplete(1));
         assertEquals(1, campaign.wantedFrom(1));
     }
 

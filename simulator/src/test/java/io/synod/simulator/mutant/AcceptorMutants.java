@@ -12,8 +12,8 @@ final class AcceptorMutants
             "if (to == memberId || !isPromiseDurable(promiseBallot))",
             "if (to == memberId)"),
         Mutant.of("An accepted leaves before the entry is durable", "2, I6; history 38", "role/DurabilityGate.java",
-            "        retainedPosition = position;",
-            "        retainedPosition = position; " +
+            "        deferredPosition = position;",
+            "        deferredPosition = position; " +
                 "acceptedBallot = ballot; acceptedThrough = through; isAcceptedDue = true;"),
         Mutant.of("One finished force releases all that waits for a later one", "2, I6; history 39",
             "role/DurabilityGate.java",

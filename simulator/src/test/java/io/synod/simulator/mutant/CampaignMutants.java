@@ -10,7 +10,7 @@ final class CampaignMutants
         // Promises that count.
         Mutant.of("A promise of an earlier ballot still counts in the next campaign", "3.2; history 3",
             "role/Campaign.java",
-            "        whole = MemberSet.EMPTY;\n",
+            "        complete = MemberSet.EMPTY;\n",
             ""),
         Mutant.of("A promise counts though one of its parts is missing", "3.2; history 11", "role/Campaign.java",
             "part.fromSlot() <= wantedFrom[from] && part.slotLimit() >= wantedFrom[from];",
@@ -46,7 +46,7 @@ final class CampaignMutants
         Mutant.of("A phase-1 quorum is one too small", "1, I8; history 10", "role/Campaign.java",
             "    public boolean hasQuorum()\n    {\n",
             "    public boolean hasQuorum()\n    {\n        if (" +
-                "whole != 0 && group.membership().countVoters(whole) >= " +
+                "complete != 0 && group.membership().countVoters(complete) >= " +
                 "group.quorum().phase1() - 1)\n        {\n            return true;\n        }\n"),
         Mutant.of("A phase-2 quorum is one too small", "1, I8; history 10", "quorum/AckTable.java",
             "final int needed = group.quorum().phase2();",

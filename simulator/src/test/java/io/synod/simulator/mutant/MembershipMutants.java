@@ -22,7 +22,7 @@ final class MembershipMutants
             "if (!group.membership().meets(next))",
             "if (next.epoch() < 0)"),
         Mutant.of("A removed member stops before the others know", "11 Farewell", "replica/RemovalShutdown.java",
-            "        return step.nowNs() - knownSinceNs >= patienceNs;\n",
+            "        return step.nowNs() - knownSinceNs >= delayNs;\n",
             "        return true;\n")
             .and("if (!isRemoved() || !isKnown())", "if (!isRemoved())"),
         Mutant.of("A snapshot does not say who the members are", "11, 10", "role/Learner.java",

@@ -35,7 +35,7 @@ final class OrderMutants
             ""),
         Mutant.of("A session's place is freed without a look at those behind it", "5; history 31",
             "session/SessionTable.java",
-            "                move(i, hole);\n                hole = i;\n",
+            "                move(i, vacant);\n                vacant = i;\n",
             ""),
         Mutant.of("A new leader starts with the sequences of its last leadership", "5, I12", "role/Proposer.java",
             "        nextSequence = learner.nextSequence();\n",
@@ -69,13 +69,13 @@ final class OrderMutants
             "return nowNs - lostSinceNs >= leaderTimeoutNs ? Advice.STEP_DOWN : Advice.NOTHING;",
             "return Advice.NOTHING;")
             .and("            links.leaderBallot(leader) == followedBallot &&\n            " +
-                "links.saysQuorumConnected(leader);\n",
+                "links.reportsQuorumConnected(leader);\n",
                 "            links.leaderBallot(leader) == followedBallot;\n"),
         Mutant.of("A member takes its own pause for the silence of others", "6", "replica/Replica.java",
             "            links.onPause(step.nowNs(), nowNs, heartbeats.pulsing());\n",
             ""),
         Mutant.of("A member that stands still again and again misses nobody", "6", "role/Links.java",
-            "& ~pulsing & ~excused;",
+            "& ~pulsing & ~pauseDiscounted;",
             "& ~pulsing;"),
         Mutant.of("A leader that meets a higher promise goes on", "4.7; history 20", "replica/MemberRole.java",
             "if (role == Role.LEADER && ballot == leader.ballot())",
@@ -85,7 +85,7 @@ final class OrderMutants
             "        askedNs[peer] = nowNs;\n",
             "        askedNs[peer] = Long.MAX_VALUE;\n        progressNs = Long.MAX_VALUE / 2;\n"),
         Mutant.of("The first leader of a restored cluster begins with a no-op", "10, I19", "replica/Leader.java",
-            "isBehindBackup() ? EntryKind.RESTORED : EntryKind.NO_OP",
+            "isFirstAfterBackup() ? EntryKind.RESTORED : EntryKind.NO_OP",
             "EntryKind.NO_OP"));
 
     private OrderMutants()

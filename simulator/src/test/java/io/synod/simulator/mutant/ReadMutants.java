@@ -13,8 +13,8 @@ final class ReadMutants
     /** Also for {@link io.synod.simulation.HostedLeases}. */
     static final Mutant EARLY_LEADER =
         Mutant.of("A new leader decides while the old one may read", "12, I18", "role/ReadLease.java",
-            "        if (others == MemberSet.EMPTY)\n        {\n            holdNs = 0;\n        }\n",
-            "        holdNs = 0;\n");
+            "        if (others == MemberSet.EMPTY)\n        {\n            delayNs = 0;\n        }\n",
+            "        delayNs = 0;\n");
 
     static final List<Mutant> ALL = List.of(
         Mutant.of("A leader reads without asking anybody", "12, I18", "role/ReadRounds.java",

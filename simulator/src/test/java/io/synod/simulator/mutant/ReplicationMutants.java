@@ -63,7 +63,7 @@ final class ReplicationMutants
             "nextSlot <= recoveryEnd"),
         Mutant.of("Nothing is sent twice", "11 V2; history 20", "role/PeerCursor.java",
             "if (isAwaited && nowNs - progressNs >= times.backedOffNs(peer, times.retransmitNs(peer), probes, nowNs))",
-            "if (firstUnvouched() > nextSlot)"),
+            "if (firstUnacked() > nextSlot)"),
         Mutant.of("A restarted member does not vouch again for what it had", "4.4, 11 V2; history 20",
             "replica/LocalLog.java",
             "gate.recovered(journal.tailPosition(), acceptor.chainBallot(), acceptor.acknowledgedThrough());",

@@ -49,7 +49,7 @@ final class SubscriptionMutants
             "if (!saved.owner.isEmpty())",
             "if (saved.owner == null)"),
         Mutant.of("Snapshots lack half of a session's owner", "I13", "session/SessionsCopy.java",
-            "return table.ownerAt(place) >>> Integer.SIZE;",
+            "return table.ownerAt(bucket) >>> Integer.SIZE;",
             "return 0;"));
 
     private SubscriptionMutants()

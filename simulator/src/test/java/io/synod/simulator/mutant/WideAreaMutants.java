@@ -43,13 +43,13 @@ final class WideAreaMutants
             "keepsUp ? goodReviews + 1 : 0;",
             "0;"),
         Mutant.of("Leadership moves between equal priorities", "13, V7", PREFERENCE,
-            "priority == bestPriority && isPassedOver",
+            "priority == bestPriority && isIgnored",
             "priority == bestPriority"),
         Mutant.of("A leader campaigns against its distant successor", "13, V8", "replica/Leader.java",
             "elector.deferToCandidate(step.nowNs(), MemberSet.of(handOver.to()));",
             ""),
         Mutant.of("Priorities undo an operator's transfer", "13, V8", PREFERENCE,
-            "passedOver = MemberSet.with(passedOver, peer);",
+            "ignored = MemberSet.with(ignored, peer);",
             ""));
 
     /** Chance needs thousands of seeds for these. */

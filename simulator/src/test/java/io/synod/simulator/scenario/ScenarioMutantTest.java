@@ -82,8 +82,8 @@ final class ScenarioMutantTest
                 Patch.of("replica/MemberRole.java", "advice == Elector.Advice.CAMPAIGN && campaign(",
                     "advice == Elector.Advice.CAMPAIGN && !log.hasHole() && campaign(")),
             Broken.of("ack-early", "accepted-leaves-only-when-durable", "!! Agreement",
-                Patch.of("role/DurabilityGate.java", "        retainedPosition = position;\n",
-                    "        retainedPosition = position; acceptedBallot = ballot; acceptedThrough = through;" +
+                Patch.of("role/DurabilityGate.java", "        deferredPosition = position;\n",
+                    "        deferredPosition = position; acceptedBallot = ballot; acceptedThrough = through;" +
                         " isAcceptedDue = true;\n")),
             Broken.of("promise-early", "a-promise-leaves-only-when-durable", "!! I5",
                 Patch.of("role/DurabilityGate.java",
@@ -104,16 +104,16 @@ final class ScenarioMutantTest
     {
         return Stream.of(
             Broken.of("full leader stays", "a-full-leader-hands-over", "x: NOT_LEADER\n",
-                Patch.of("replica/Successor.java", "if (!room.isFull())", "if (room != null)")),
+                Patch.of("replica/Successor.java", "if (!space.isFull())", "if (space != null)")),
             Broken.of("full successor", "a-full-leader-passes-over-members-that-are-full-too", "b: leads",
-                Patch.of("role/Links.java", " & ~lackRoom;", ";")),
+                Patch.of("role/Links.java", " & ~withoutSpace;", ";")),
             Broken.of("full member campaigns like others", "a-full-member-leaves-elections-to-others",
                 "b: leads 3.b",
-                Patch.of("role/Elector.java", "return room.isFull() && ", "return room == null && ")),
+                Patch.of("role/Elector.java", "return space.isFull() && ", "return space == null && ")),
             Broken.of("full members never lead", "members-without-room-lead-if-nobody-else-can",
                 "b: follower, promised 1.a",
                 Patch.of("role/Elector.java", "if (!isQuorumConnectedCandidate(nowNs))",
-                    "if (!isQuorumConnectedCandidate(nowNs) || room.isFull())")));
+                    "if (!isQuorumConnectedCandidate(nowNs) || space.isFull())")));
     }
 
     static Stream<Broken> linesOfTheHistory()

@@ -76,7 +76,7 @@ final class StoreMutants
             "clock.nowNs(), false)"),
         Mutant.of("The first leader of a restored cluster begins with a no-op", "protocol-truncation.md 10, restored",
             "replica/Leader.java",
-            "isBehindBackup() ? EntryKind.RESTORED : EntryKind.NO_OP",
+            "isFirstAfterBackup() ? EntryKind.RESTORED : EntryKind.NO_OP",
             "EntryKind.NO_OP"));
 
     static final List<Mutant> RESTORED_WATCHES = List.of(
