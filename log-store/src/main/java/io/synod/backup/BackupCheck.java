@@ -28,27 +28,20 @@ final class BackupCheck
     interface Contents
     {
         /** Receives bytes of the snapshot file. The file may still turn out to be damaged or truncated. */
-        void onSnapshot(BackupHead head, DirectBuffer buffer, int index, int length) throws IOException;
+        default void onSnapshot(final BackupHead head, final DirectBuffer buffer, final int index, final int length)
+            throws IOException
+        {
+        }
 
         /** Receives the next slot's entry, which is valid only during the call. */
-        void onEntry(BackupHead head, Entry entry) throws IOException;
+        default void onEntry(final BackupHead head, final Entry entry) throws IOException
+        {
+        }
     }
 
     /** Discards the contents, so that the bytes are only checked. */
     static final Contents DISCARD = new Contents()
     {
-        @Override
-        public void onSnapshot(
-            final BackupHead head, final DirectBuffer buffer, final int index, final int length)
-        {
-            // Checked already.
-        }
-
-        @Override
-        public void onEntry(final BackupHead head, final Entry entry)
-        {
-            // Checked already.
-        }
     };
 
     private final String file;
@@ -242,7 +235,6 @@ final class BackupCheck
         }
         offset = length;
         filled = 0;
-        summary = new BackupSummary(head, length, sequences.first(), sequences.next(), sequences.longestBody(),
-            sequences.epoch(), digest);
+        summary = sequences.summarize(head, length, digest);
     }
 }

@@ -31,18 +31,13 @@ final class BackupFile implements BackupOutput
     private long forcedLength;
     private boolean isFinished;
 
-    private BackupFile(final Path file, final Path temporary, final boolean isReplacing, final FileChannel channel)
+    BackupFile(final Path file, final Path temporary, final boolean isReplacing) throws IOException
     {
         this.file = file;
         this.temporary = temporary;
         this.isReplacing = isReplacing;
-        this.channel = channel;
-    }
-
-    static BackupFile create(final Path file, final Path temporary, final boolean isReplacing) throws IOException
-    {
-        refuseExisting(file, isReplacing);
-        final FileChannel channel = FileChannel.open(
+        refuseExisting();
+        channel = FileChannel.open(
             temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
         // If the name is gone, another process finished or abandoned the file between the open and the lock.
         if (!tryLock(channel) || !Files.exists(temporary))
@@ -51,7 +46,6 @@ final class BackupFile implements BackupOutput
             throw new IOException(
                 temporary + " is being written by another backup: wait for it to finish, or choose another file");
         }
-        return new BackupFile(file, temporary, isReplacing, channel);
     }
 
     private static boolean tryLock(final FileChannel channel) throws IOException
@@ -66,7 +60,7 @@ final class BackupFile implements BackupOutput
         }
     }
 
-    private static void refuseExisting(final Path file, final boolean isReplacing) throws IOException
+    private void refuseExisting() throws IOException
     {
         if (!isReplacing && Files.exists(file))
         {
@@ -115,7 +109,7 @@ final class BackupFile implements BackupOutput
         // An abandoned attempt from another member may have written more.
         channel.truncate(position);
         channel.force(true);
-        refuseExisting(file, isReplacing);
+        refuseExisting();
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         isFinished = true;
         forceDirectory(file.toAbsolutePath().getParent());

@@ -52,11 +52,6 @@ public final class BackupReader
         return check.finish();
     }
 
-    static BackupSummary read(final Path file, final BackupCheck.Contents contents) throws IOException
-    {
-        return read(BackupInput.of(file), contents);
-    }
-
     static BackupSummary read(final BackupInput input, final BackupCheck.Contents contents) throws IOException
     {
         final BackupCheck check = new BackupCheck(input.name(), contents);

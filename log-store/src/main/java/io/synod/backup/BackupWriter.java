@@ -42,7 +42,7 @@ public final class BackupWriter implements AutoCloseable
     public static BackupWriter create(final Path file, final Path temporary, final boolean isReplacing)
         throws IOException
     {
-        return new BackupWriter(file.toString(), BackupFile.create(file, temporary, isReplacing));
+        return new BackupWriter(file.toString(), new BackupFile(file, temporary, isReplacing));
     }
 
     /**

@@ -88,14 +88,6 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         void write() throws IOException;
     }
 
-    /** Restores a backup file, and runs {@code rest} before it marks the directory as complete. */
-    public static BackupSummary restore(
-        final Path file, final Path directory, final JournalConfig config, final long throughSequence, final Rest rest)
-        throws IOException
-    {
-        return restore(BackupInput.of(file), directory, config, throughSequence, rest);
-    }
-
     /** Restores a backup from any input, and runs {@code rest} before it marks the directory as complete. */
     public static BackupSummary restore(
         final BackupInput file,

@@ -30,7 +30,7 @@ import io.synod.protocol.Slot;
  */
 public record RestoreMark(long origin, int epoch, long nextSlot)
 {
-    private static final RestoreMark EMPTY_LOG = new RestoreMark(0, 1);
+    private static final RestoreMark EMPTY_LOG = new RestoreMark(0, 1, Slot.NONE);
     private static final String UNFINISHED = "restoring";
     private static final String FINISHED = "restored";
     /** Format 1, followed by the origin and optionally the epoch. The first release reads only this format. */
@@ -39,12 +39,6 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
     private static final String HEAD = "synod-restored 2 ";
     private static final String NEWER = "(?s)synod-restored [3-9] .*";
     private static final String DAMAGED = "cannot be read; copy it from another member of this cluster";
-
-    /** Creates the mark of a log that has no entry to announce the restore. */
-    public RestoreMark(final long origin, final int epoch)
-    {
-        this(origin, epoch, Slot.NONE);
-    }
 
     /** Reads what a member was restored from; origin 0 and epoch 1 if it was not restored. */
     public static RestoreMark read(final Path dataDirectory)

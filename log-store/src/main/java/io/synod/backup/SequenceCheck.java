@@ -61,24 +61,15 @@ final class SequenceCheck
             next == snapshot.nextSequence() && timeNs == snapshot.timeNs();
     }
 
-    /** Returns the sequence of the log's first command, or the next sequence if it has no commands. */
-    long first()
+    /** Describes the backup, once all its entries were accepted. */
+    BackupSummary summarize(final BackupHead head, final long length, final long digest)
     {
-        return first;
+        return new BackupSummary(head, length, first, next, longestBody, epoch, digest);
     }
 
+    /** Returns the sequence after the last command so far. */
     long next()
     {
         return next;
-    }
-
-    int epoch()
-    {
-        return epoch;
-    }
-
-    int longestBody()
-    {
-        return longestBody;
     }
 }

@@ -26,23 +26,17 @@ public final class SyntheticBackup
     private static final long SESSION_ID = 1;
     private static final long BALLOT = Ballot.pack(1, 0);
 
-    private final List<byte[]> commands;
-    private final long timeNs;
-    private final EntryChecksum checksum = new EntryChecksum();
-
-    private SyntheticBackup(final List<byte[]> commands, final long timeNs)
+    private SyntheticBackup()
     {
-        this.commands = commands;
-        this.timeNs = timeNs;
     }
 
     /** Writes a log with one session, which appends each command in a separate entry and is then closed. */
     public static void write(final Path file, final long writtenMs, final List<byte[]> commands) throws IOException
     {
-        final SyntheticBackup log = new SyntheticBackup(commands, TimeUnit.MILLISECONDS.toNanos(writtenMs));
+        final long timeNs = TimeUnit.MILLISECONDS.toNanos(writtenMs);
+        final BackupHead head = new BackupHead(1, writtenMs, 1, commands.size() + 2L, null);
         final UnsafeBuffer piece = new UnsafeBuffer(new byte[1 << 16]);
-        try (BackupSource source =
-            new BackupSource(new BackupHead(1, writtenMs, 1, commands.size() + 2L, null), null, log::read);
+        try (BackupSource source = new BackupSource(head, null, (slot, into) -> read(commands, timeNs, slot, into));
             OutputStream out = Files.newOutputStream(file))
         {
             while (!source.isComplete())
@@ -52,7 +46,7 @@ public final class SyntheticBackup
         }
     }
 
-    private boolean read(final long slot, final Entry into)
+    private static boolean read(final List<byte[]> commands, final long timeNs, final long slot, final Entry into)
     {
         final long sequence = Math.max(1, slot - 1);
         into.slot(slot).ballot(BALLOT).originBallot(BALLOT).firstSequence(sequence).timeNs(timeNs).epoch(1);
@@ -76,7 +70,7 @@ public final class SyntheticBackup
             into.kind(EntryKind.SESSION_CLOSE).commandCount(0);
         }
         into.body(body, 0, body.capacity());
-        into.checksum(checksum.compute(into));
+        into.checksum(new EntryChecksum().compute(into));
         return true;
     }
 }

@@ -8,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,7 +20,6 @@ final class DiskFile implements Storage.NewFile
 {
     private final Path path;
     private final int length;
-    private final FileAttribute<?>[] rights;
     private final Consumer<IOException> onNoRoom;
     private final boolean isReused;
 
@@ -36,13 +34,11 @@ final class DiskFile implements Storage.NewFile
         final Path path,
         final int length,
         final int pieceLength,
-        final FileAttribute<?>[] rights,
         final Consumer<IOException> onNoRoom,
         final boolean isReused)
     {
         this.path = path;
         this.length = length;
-        this.rights = rights;
         this.onNoRoom = onNoRoom;
         this.isReused = isReused;
         this.zeros = ByteBuffer.allocateDirect(Math.min(length, pieceLength));
@@ -183,7 +179,7 @@ final class DiskFile implements Storage.NewFile
         }
         Files.deleteIfExists(path);
         return SpareDescriptors.open(
-            path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), rights);
+            path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
     }
 
     private void remove()

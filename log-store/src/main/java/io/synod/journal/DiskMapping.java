@@ -35,36 +35,24 @@ final class DiskMapping implements Storage.MappedFile
     private FileChannel written;
 
     /** May close {@link #written} at any time; null if the descriptor is not shared. */
-    private SharedDescriptors descriptors;
+    private final SharedDescriptors descriptors;
 
-    private DiskMapping(final Path path, final MappedByteBuffer bytes)
+    private DiskMapping(final Path path, final MappedByteBuffer bytes, final SharedDescriptors descriptors)
     {
         this.path = path;
+        this.descriptors = descriptors;
         this.name = nameOf(path);
         this.bytes = bytes;
         this.buffer = new UnsafeBuffer(bytes);
     }
 
-    /** Also works on an interrupted thread, such as an application's reader, and keeps its interrupt status. */
-    static DiskMapping open(final Path path, final FileChannel.MapMode mode)
-    {
-        return open(path, mode, 0);
-    }
-
-    /** See {@link Storage#openGrowing}. No other thread may write to the file during this call. */
-    static DiskMapping openGrowing(final Path path, final int length)
-    {
-        return open(path, FileChannel.MapMode.READ_WRITE, length);
-    }
-
-    /** Counts this file's write descriptor against a shared limit, unless the argument is null. */
-    DiskMapping sharing(final SharedDescriptors newDescriptors)
-    {
-        descriptors = newDescriptors;
-        return this;
-    }
-
-    private static DiskMapping open(final Path path, final FileChannel.MapMode mode, final int leastLength)
+    /**
+     * Maps a file. This also works on an interrupted thread, such as an application's reader, and keeps its interrupt
+     * status. If {@code minLength} exceeds the file's length, the mapping extends beyond the file
+     * ({@link Storage#openGrowing}), and no other thread may write to the file during this call.
+     */
+    static DiskMapping open(
+        final Path path, final FileChannel.MapMode mode, final int minLength, final SharedDescriptors descriptors)
     {
         boolean isInterrupted = false;
         try
@@ -73,7 +61,7 @@ final class DiskMapping implements Storage.MappedFile
             while (mapping == null)
             {
                 isInterrupted |= Thread.interrupted();
-                mapping = openUnlessInterrupted(path, mode, leastLength);
+                mapping = openUnlessInterrupted(path, mode, minLength, descriptors);
             }
             return mapping;
         }
@@ -87,7 +75,7 @@ final class DiskMapping implements Storage.MappedFile
     }
 
     private static DiskMapping openUnlessInterrupted(
-        final Path path, final FileChannel.MapMode mode, final int leastLength)
+        final Path path, final FileChannel.MapMode mode, final int minLength, final SharedDescriptors descriptors)
     {
         final Set<StandardOpenOption> options = mode == FileChannel.MapMode.READ_ONLY ?
             Set.of(StandardOpenOption.READ) : Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -101,8 +89,9 @@ final class DiskMapping implements Storage.MappedFile
                         Integer.MAX_VALUE + ".");
             }
             final long length = channel.size();
-            final DiskMapping mapping = new DiskMapping(path, channel.map(mode, 0, Math.max(length, leastLength)));
-            if (length < leastLength)
+            final DiskMapping mapping =
+                new DiskMapping(path, channel.map(mode, 0, Math.max(length, minLength)), descriptors);
+            if (length < minLength)
             {
                 channel.truncate(length);
             }

@@ -22,6 +22,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class DiskScratch implements Storage.ScratchFile
 {
+    /** Opens a file that is left on disk for the next process. */
+    static final Set<StandardOpenOption> KEPT =
+        Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+
+    /** Opens a new file that is deleted when it is closed or the process exits. */
+    static final Set<StandardOpenOption> TEMPORARY = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
+        StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+
     /** Large, because the operating system limits the number of mappings. Unwritten parts take no disk space. */
     private static final int MAPPING_LENGTH = 64 << 20;
     private static final int SMALL_MAPPING_LENGTH = 4 << 20;
@@ -29,41 +37,22 @@ final class DiskScratch implements Storage.ScratchFile
     private final Path path;
     private final Set<StandardOpenOption> options;
     private final int pageLength;
-    private int mappingLength;
+    private final int mappingLength;
     private final List<MappedByteBuffer> mappings = new ArrayList<>();
     private FileChannel channel;
 
-    /** May close the channel at any time; null if the descriptor is not shared. */
-    private SharedDescriptors descriptors;
+    /** Limits a small journal's descriptors, and may close the channel at any time; null for other journals. */
+    private final SharedDescriptors descriptors;
 
-    private DiskScratch(final Path path, final Set<StandardOpenOption> options, final int pageLength)
+    DiskScratch(
+        final Path path, final Set<StandardOpenOption> options, final int pageLength,
+        final SharedDescriptors descriptors)
     {
         this.path = path;
         this.options = options;
         this.pageLength = pageLength;
-        this.mappingLength = Math.max(MAPPING_LENGTH, pageLength);
-    }
-
-    /** Returns a file that is left on disk for the next process. */
-    static DiskScratch kept(final Path path, final int pageLength)
-    {
-        return new DiskScratch(
-            path, Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE), pageLength);
-    }
-
-    /** Returns a new file that is deleted when it is closed or the process exits. */
-    static DiskScratch temporary(final Path path, final int pageLength)
-    {
-        return new DiskScratch(path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
-            StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE), pageLength);
-    }
-
-    /** Configures the file for a small journal, unless the argument is null. Call this before the first write. */
-    DiskScratch sharing(final SharedDescriptors newDescriptors)
-    {
-        descriptors = newDescriptors;
-        mappingLength = descriptors == null ? mappingLength : Math.max(SMALL_MAPPING_LENGTH, pageLength);
-        return this;
+        this.descriptors = descriptors;
+        this.mappingLength = Math.max(descriptors == null ? MAPPING_LENGTH : SMALL_MAPPING_LENGTH, pageLength);
     }
 
     @Override

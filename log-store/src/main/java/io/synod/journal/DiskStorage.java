@@ -161,6 +161,11 @@ public final class DiskStorage implements Storage
     @Override
     public List<String> list()
     {
+        return list(directory);
+    }
+
+    static List<String> list(final Path directory)
+    {
         try (Stream<Path> paths = Files.list(directory))
         {
             return paths.map(path -> path.getFileName().toString()).toList();
@@ -178,19 +183,19 @@ public final class DiskStorage implements Storage
     @Override
     public NewFile create(final String name, final int length, final int pieceLength)
     {
-        return new DiskFile(directory.resolve(name), length, pieceLength, rights("rw-------"), this::onNoRoom, false);
+        return new DiskFile(directory.resolve(name), length, pieceLength, this::onNoRoom, false);
     }
 
     @Override
     public NewFile reuse(final String name, final int length, final int pieceLength)
     {
-        return new DiskFile(directory.resolve(name), length, pieceLength, rights("rw-------"), this::onNoRoom, true);
+        return new DiskFile(directory.resolve(name), length, pieceLength, this::onNoRoom, true);
     }
 
     @Override
     public MappedFile open(final String name)
     {
-        return DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_WRITE).sharing(descriptors);
+        return DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_WRITE, 0, descriptors);
     }
 
     @Override
@@ -266,12 +271,6 @@ public final class DiskStorage implements Storage
             onNoRoom(noRoom);
             return false;
         }
-    }
-
-    @Override
-    public boolean hasRoomFor(final int length)
-    {
-        return hasRoomFor((long)length);
     }
 
     @Override
@@ -369,7 +368,7 @@ public final class DiskStorage implements Storage
     @Override
     public ScratchFile scratch(final int pageLength)
     {
-        return DiskScratch.kept(directory.resolve(SlotMemory.FILE_NAME), pageLength).sharing(descriptors);
+        return new DiskScratch(directory.resolve(SlotMemory.FILE_NAME), DiskScratch.KEPT, pageLength, descriptors);
     }
 
     @Override
@@ -456,11 +455,7 @@ public final class DiskStorage implements Storage
      */
     public static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
     {
-        if (refused instanceof ClosedByInterruptException)
-        {
-            return true;
-        }
-        if (SystemErrors.isDiskFull(refused))
+        if (refused instanceof ClosedByInterruptException || SystemErrors.isDiskFull(refused))
         {
             return true;
         }

@@ -77,14 +77,9 @@ final class FirstSegment
         }
         made.finish();
         // Sync the header before the rename, because startup rejects a segment without a header as damaged.
-        final Storage.MappedFile file = storage.open(SegmentDescriptor.NEW_NAME);
-        try
+        try (Storage.MappedFile file = storage.open(SegmentDescriptor.NEW_NAME))
         {
             file.force(0, SegmentDescriptor.HEADER_LENGTH);
-        }
-        finally
-        {
-            file.close();
         }
         if (!storage.rename(SegmentDescriptor.NEW_NAME, SegmentDescriptor.nameOf(position)))
         {

@@ -33,6 +33,6 @@ final class HeaderChecksum
 
     boolean matches(final DirectBuffer buffer, final int offset)
     {
-        return compute(buffer, offset) == RecordDescriptor.headerChecksum(buffer, offset);
+        return compute(buffer, offset) == buffer.getInt(offset + HEADER_CHECKSUM_OFFSET, LITTLE_ENDIAN);
     }
 }

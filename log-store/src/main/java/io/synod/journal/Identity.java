@@ -31,30 +31,13 @@ record Identity(
     private static final long MAGIC = SmallFile.magic("SYNODIDN");
     private static final int CHECKSUM_OFFSET = 56;
 
-    static Identity of(final JournalConfig config, final Incarnation incarnation)
-    {
-        return new Identity(
-            config.clusterId(),
-            config.memberId(),
-            config.group(),
-            config.segmentLength(),
-            config.startPosition(),
-            incarnation);
-    }
-
     static Identity read(final Storage storage)
     {
-        final Storage.MappedFile file = storage.open(NAME);
-        try
+        try (Storage.MappedFile file = storage.open(NAME))
         {
             file.readThrough(StorageFault.NO_POSITION);
             final UnsafeBuffer buffer = file.buffer();
-            SmallFile.refuseNewer(NAME, buffer, 0, MAGIC, FORMAT_VERSION);
-            if (buffer.capacity() != LENGTH)
-            {
-                throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + LENGTH +
-                    ": it is truncated. Replace the member.").asDamage();
-            }
+            SmallFile.checkLength(NAME, buffer, MAGIC, FORMAT_VERSION, LENGTH);
             SmallFile.check(NAME, buffer, MAGIC, FORMAT_VERSION, CHECKSUM_OFFSET);
             return new Identity(
                 buffer.getLong(16, LITTLE_ENDIAN),
@@ -63,10 +46,6 @@ record Identity(
                 buffer.getInt(12, LITTLE_ENDIAN),
                 buffer.getLong(32, LITTLE_ENDIAN),
                 new Incarnation(buffer.getLong(40, LITTLE_ENDIAN), buffer.getLong(48, LITTLE_ENDIAN)));
-        }
-        finally
-        {
-            file.close();
         }
     }
 

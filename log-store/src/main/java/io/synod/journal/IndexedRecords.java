@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import org.agrona.collections.Long2LongHashMap;
+
 import io.synod.port.JournalRecords;
 import io.synod.protocol.Entry;
 
@@ -14,9 +16,12 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     final Segments files;
     final SegmentView segments;
     final SlotIndex slots;
-    final StagedSlots staged = new StagedSlots();
+
+    /** The staged records by slot, as cells of a {@link SlotIndex}. */
+    final Long2LongHashMap staged = new Long2LongHashMap(SlotIndex.NONE);
+
+    /** The record that was appended or replayed last, as a cell of a {@link SlotIndex}. */
     private long lastRecord;
-    private boolean isLastFaulty;
     private long droppedPosition;
 
     IndexedRecords(final Segments files, final SegmentView segments, final Storage storage, final int indexPageSlots)
@@ -32,8 +37,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     /** Called for each record that is appended or replayed. */
     void onRecord(final long position, final boolean isFaulty)
     {
-        lastRecord = position;
-        isLastFaulty = isFaulty;
+        lastRecord = isFaulty ? position | SlotIndex.FAULTY : position;
     }
 
     void onPadding(final long position, final int length)
@@ -56,20 +60,13 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     @Override
     public void place(final long slot)
     {
-        if (isLastFaulty)
-        {
-            slots.setFaulty(slot, lastRecord);
-        }
-        else
-        {
-            slots.set(slot, lastRecord);
-        }
+        slots.set(slot, lastRecord);
     }
 
     @Override
     public void stage(final long slot)
     {
-        staged.put(slot, lastRecord, isLastFaulty);
+        staged.put(slot, lastRecord);
     }
 
     @Override
@@ -77,15 +74,26 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     {
         for (long slot = fromSlot; slot <= throughSlot; slot++)
         {
-            staged.moveTo(slots, slot);
+            final long cell = staged.get(slot);
+            if (cell == SlotIndex.NONE)
+            {
+                slots.clear(slot);
+            }
+            else
+            {
+                slots.set(slot, cell);
+            }
         }
-        staged.clear();
+        dropStaged();
     }
 
     @Override
     public void dropStaged()
     {
-        staged.clear();
+        if (!staged.isEmpty())
+        {
+            staged.clear();
+        }
     }
 
     @Override
@@ -118,7 +126,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     @Override
     public boolean readStaged(final long slot, final Entry into)
     {
-        return slot >= firstSlotKept() && fill(slot, staged.position(slot), into);
+        return slot >= firstSlotKept() && fill(slot, SlotIndex.intactPosition(staged.get(slot)), into);
     }
 
     @Override

@@ -117,12 +117,6 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** Returns the position at which the journal began before any truncation. */
-    long startPosition()
-    {
-        return identity.startPosition();
-    }
-
     Incarnation incarnation()
     {
         return identity.incarnation();
@@ -143,10 +137,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     private static void format(
-        final Storage storage,
-        final List<String> names,
-        final JournalConfig config,
-        final Incarnation incarnation)
+        final Storage storage, final List<String> names, final JournalConfig config, final Incarnation incarnation)
     {
         if (names.stream().anyMatch(SegmentDescriptor::isName))
         {
@@ -154,7 +145,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
                 "member with an empty directory.").asDamage();
         }
         Mark.create(storage, config.startPosition());
-        Identity.of(config, incarnation).write(storage);
+        new Identity(config.clusterId(), config.memberId(), config.group(), config.segmentLength(),
+            config.startPosition(), incarnation).write(storage);
     }
 
     private void refuseLostMemory()

@@ -15,7 +15,7 @@ final class JournalTail
 
     final Paddings paddings = new Paddings();
     private final SegmentView segments;
-    private final Runnable onNextMissed;
+    private final Segments files;
     private final RecordBuffer draft;
     private final RecordEncoder encoder;
     private final Watermark tail;
@@ -31,14 +31,14 @@ final class JournalTail
 
     JournalTail(
         final SegmentView segments,
-        final Runnable onNextMissed,
+        final Segments files,
         final RecordBuffer draft,
         final RecordEncoder encoder,
         final Watermark tail,
         final Watermark durable)
     {
         this.segments = segments;
-        this.onNextMissed = onNextMissed;
+        this.files = files;
         this.draft = draft;
         this.encoder = encoder;
         this.tail = tail;
@@ -64,12 +64,12 @@ final class JournalTail
     /** Like {@link #makeRoomForEntry}, but never rolls over. The record must fit into an empty segment. */
     boolean prepareRoomForEntry(final int recordLength)
     {
-        if (segments.isGrownByWriter() || canClose())
+        if (files.isGrownByWriter() || canClose())
         {
             return true;
         }
         final int needed = recordLength + reserveLength;
-        if (position + needed > segments.filledLimit())
+        if (position + needed > files.filledLimit())
         {
             return false;
         }
@@ -77,7 +77,7 @@ final class JournalTail
         {
             return true;
         }
-        onNextMissed.run();
+        files.onNextMissed();
         return false;
     }
 
@@ -95,9 +95,9 @@ final class JournalTail
     /** Returns whether another mark would use the reserve. */
     boolean isNearlyFull()
     {
-        final long limit = Math.min(segments.filledLimit(), segment.limit());
+        final long limit = Math.min(files.filledLimit(), segment.limit());
         final boolean isInReserve = position + RecordDescriptor.HEADER_LENGTH + reserveLength > limit;
-        return isInReserve && segments.at(segment.limit()) == null && !segments.isGrownByWriter();
+        return isInReserve && segments.at(segment.limit()) == null && !files.isGrownByWriter();
     }
 
     boolean makeRoomForMark(final int recordLength)
@@ -116,11 +116,11 @@ final class JournalTail
         isShortNext = isSmall;
         if (isSmall)
         {
-            segments.files().wantSuccessor();
+            files.wantSuccessor();
         }
         else if (!canClose())
         {
-            onNextMissed.run();
+            files.onNextMissed();
         }
     }
 
@@ -131,9 +131,9 @@ final class JournalTail
         {
             return false;
         }
-        final GrowingSegment successor = segments.files().successor();
-        return isShortNext ? successor != null && segments.files().contains(successor.basePosition) :
-            segments.files().contains(segment.limit());
+        final GrowingSegment successor = files.successor();
+        return isShortNext ? successor != null && files.contains(successor.basePosition) :
+            files.contains(segment.limit());
     }
 
     /** The bytes left unused in segments that were closed early, since the journal was opened. */
@@ -170,7 +170,6 @@ final class JournalTail
     /** Closes the segment early. Returns false if the next file is not ready, or the padding does not fit on disk. */
     private boolean tryClose()
     {
-        final Segments files = segments.files();
         if (!canClose() || position + RecordDescriptor.HEADER_LENGTH > files.filledLimit() &&
             !files.growing().extendFor(position, RecordDescriptor.HEADER_LENGTH))
         {
@@ -199,7 +198,7 @@ final class JournalTail
             tryClose();
         }
         final long neededLimit = position + recordLength + reserve;
-        if (neededLimit > segments.filledLimit() && !segments.grow(neededLimit))
+        if (neededLimit > files.filledLimit() && !files.grow(neededLimit))
         {
             // The first segment is still being filled.
             return false;
@@ -212,7 +211,7 @@ final class JournalTail
         final Segment next = segments.at(segment.limit());
         if (next == null)
         {
-            onNextMissed.run();
+            files.onNextMissed();
             return false;
         }
         if (canClose())

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
 import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongHashSet;
@@ -34,8 +37,12 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private static final int MIN_BATCH_LENGTH = 4 << 10;
     private static final int BATCH_GROWTH = 4;
 
+    /** Each read position needs the record's segment, and perhaps an older one that contains its body. */
+    private static final int SEGMENTS_PER_READ_POSITION = 2;
+
     private final JournalDirectory directory;
-    private final JournalReaders readers;
+    private final SegmentView.Opener opener;
+    private final Set<JournalReader> readers = ConcurrentHashMap.newKeySet();
     private final LongHashSet damagedBodies;
     private final TruncationPoints cutPoints;
     private final RecordEncoder encoder;
@@ -61,9 +68,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
             directory.storage(), config.indexPageSlots());
         this.directory = directory;
         final Durability durability = config.durability();
-        final SegmentView.Opener opener = files.opener(directory.storage());
+        this.opener = files.opener(directory.storage());
         this.damagedBodies = damagedBodies;
-        this.readers = new JournalReaders(files, opener, slots);
         this.cutPoints = new TruncationPoints(files.segmentLength());
         encoder = new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
         final Watermark durable = new Watermark();
@@ -71,8 +77,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
         tailMark.setRelease(tailPosition);
         isSmall = directory.storage().isSmall();
         final boolean isHeaderLast = durability == Durability.WRITTEN;
-        draft = isSmall ? RecordBuffer.pooled(isHeaderLast) : new RecordBuffer(isHeaderLast);
-        tail = new JournalTail(segments, files::onNextMissed, draft, encoder, tailMark, durable);
+        draft = new RecordBuffer(isHeaderLast, isSmall);
+        tail = new JournalTail(segments, files, draft, encoder, tailMark, durable);
         durable.setRelease(directory.mark().durablePosition());
         vouchablePosition = tail.position();
         final SegmentAllocator maker = new SegmentAllocator(
@@ -395,7 +401,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Whether the body of the record staged for a slot is damaged. */
     public boolean isStagedFaulty(final long slot)
     {
-        return staged.isFaulty(slot);
+        return (staged.get(slot) & SlotIndex.FAULTY) != 0;
     }
 
     /** Returns the position of the oldest remaining file. Never decreases. */
@@ -419,7 +425,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Like {@link #newReader()}, for a thread that alternates between this many read positions without remapping. */
     public JournalReader newReader(final int places)
     {
-        return readers.newReader(places);
+        final JournalReader reader = new JournalReader(
+            new SegmentView(files, opener, SEGMENTS_PER_READ_POSITION * places), slots, readers::remove);
+        readers.add(reader);
+        return reader;
     }
 
     /** Returns the position up to which the member may acknowledge records. Never decreases. Writer thread only. */
@@ -465,7 +474,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public void replay(final RecordHandler handler)
     {
-        final boolean isTruncated = files.firstPosition() > directory.startPosition();
+        final boolean isTruncated = files.firstPosition() > directory.identity().startPosition();
         new Replayer(this, cutPoints, damagedBodies, isTruncated, handler).run(tail.position());
     }
 
@@ -495,7 +504,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
         finally
         {
             // Release the directory even after a failed fsync. The mark then records no clean shutdown.
-            CloseHelper.closeAll(draft, syncer::close, readers, slots, segments, files, directory::close);
+            CloseHelper.closeAll(
+                draft, syncer::close, () -> CloseHelper.closeAll(readers), slots, segments, files, directory::close);
         }
     }
 }

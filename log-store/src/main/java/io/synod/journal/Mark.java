@@ -260,12 +260,7 @@ final class Mark implements AutoCloseable
     private void read()
     {
         final UnsafeBuffer buffer = file.buffer();
-        SmallFile.refuseNewer(NAME, buffer, 0, MAGIC, FORMAT_VERSION);
-        if (buffer.capacity() != 2 * COPY_LENGTH)
-        {
-            throw new StorageFault(NAME, "is " + buffer.capacity() + " bytes long instead of " + 2 * COPY_LENGTH +
-                ": it is truncated. Replace the member.").asDamage();
-        }
+        SmallFile.checkLength(NAME, buffer, MAGIC, FORMAT_VERSION, 2 * COPY_LENGTH);
         // A newer release may have written only one copy so far, which makes the other one obsolete.
         SmallFile.refuseNewer(NAME, buffer, COPY_LENGTH, MAGIC, FORMAT_VERSION);
         int copies = 0;

@@ -35,7 +35,6 @@ public final class OpenDirectory
             catch (final IOException ex)
             {
                 // A file without a key cannot be compared later.
-                keys.remove(file);
             }
         }
     }

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,20 +22,13 @@ record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements St
     @Override
     public List<String> list()
     {
-        try (Stream<Path> paths = Files.list(directory))
-        {
-            return paths.map(path -> path.getFileName().toString()).toList();
-        }
-        catch (final IOException e)
-        {
-            throw DiskStorage.fault(directory.toString(), "cannot be listed", e);
-        }
+        return DiskStorage.list(directory);
     }
 
     @Override
     public MappedFile open(final String name)
     {
-        final MappedFile file = DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_ONLY);
+        final MappedFile file = DiskMapping.open(directory.resolve(name), FileChannel.MapMode.READ_ONLY, 0, null);
         return SegmentDescriptor.isName(name) ? RestoredView.of(file, writtenAhead) : file;
     }
 
@@ -67,7 +57,7 @@ record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements St
     }
 
     @Override
-    public boolean hasRoomFor(final int length)
+    public boolean hasRoomFor(final long length)
     {
         throw readOnly();
     }
@@ -106,8 +96,8 @@ record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements St
     @Override
     public ScratchFile scratch(final int pageLength)
     {
-        return DiskScratch.temporary(
-            Path.of(System.getProperty("java.io.tmpdir"), "synod-" + UUID.randomUUID() + ".tmp"), pageLength);
+        final Path path = Path.of(System.getProperty("java.io.tmpdir"), "synod-" + UUID.randomUUID() + ".tmp");
+        return new DiskScratch(path, DiskScratch.TEMPORARY, pageLength, null);
     }
 
     @Override

@@ -26,25 +26,18 @@ final class RecordBuffer implements AutoCloseable
     private int bodyLength = NOT_OPEN;
 
     /**
-     * Creates a draft with a dedicated buffer. With {@code isHeaderLast}, each body is written before its header. That
-     * is needed if records are not synced: a killed process may leave a partial record, and recovery treats every
-     * record with a valid header as acknowledged.
+     * With {@code isPooled}, memory is borrowed for each record. With {@code isHeaderLast}, each body is written before
+     * its header. That is needed if records are not synced: a killed process may leave a partial record, and recovery
+     * treats every record with a valid header as acknowledged.
      */
-    RecordBuffer(final boolean isHeaderLast)
-    {
-        this(isHeaderLast, false);
-        grow(FIRST_LENGTH);
-    }
-
-    private RecordBuffer(final boolean isHeaderLast, final boolean isPooled)
+    RecordBuffer(final boolean isHeaderLast, final boolean isPooled)
     {
         this.isHeaderLast = isHeaderLast;
         this.isPooled = isPooled;
-    }
-
-    static RecordBuffer pooled(final boolean isHeaderLast)
-    {
-        return new RecordBuffer(isHeaderLast, true);
+        if (!isPooled)
+        {
+            grow(FIRST_LENGTH);
+        }
     }
 
     /** Opens a body and returns its offset in {@link #buffer}. The previous body must be ended or abandoned. */

@@ -127,16 +127,6 @@ public final class RecordDescriptor
         return buffer.getByte(offset + KIND_OFFSET);
     }
 
-    public static byte entryKind(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getByte(offset + ENTRY_KIND_OFFSET);
-    }
-
-    public static int group(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getInt(offset + GROUP_OFFSET, LITTLE_ENDIAN);
-    }
-
     public static long ballot(final DirectBuffer buffer, final int offset)
     {
         return buffer.getLong(offset + BALLOT_OFFSET, LITTLE_ENDIAN);
@@ -180,25 +170,5 @@ public final class RecordDescriptor
     public static long durablePosition(final DirectBuffer buffer, final int offset)
     {
         return buffer.getLong(offset + DURABLE_POSITION_OFFSET, LITTLE_ENDIAN);
-    }
-
-    public static int epoch(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getInt(offset + EPOCH_OFFSET, LITTLE_ENDIAN);
-    }
-
-    public static int commandCount(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getInt(offset + COMMAND_COUNT_OFFSET, LITTLE_ENDIAN);
-    }
-
-    public static int checksum(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getInt(offset + CHECKSUM_OFFSET, LITTLE_ENDIAN);
-    }
-
-    public static int headerChecksum(final DirectBuffer buffer, final int offset)
-    {
-        return buffer.getInt(offset + HEADER_CHECKSUM_OFFSET, LITTLE_ENDIAN);
     }
 }

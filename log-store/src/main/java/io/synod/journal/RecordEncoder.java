@@ -14,6 +14,9 @@ final class RecordEncoder
     private final UnsafeBuffer header = new UnsafeBuffer(new byte[RecordDescriptor.HEADER_LENGTH]);
     private final HeaderChecksum checksum;
 
+    /** Supplies zeros for the entry fields that a mark does not use. */
+    private final Entry blank = new Entry();
+
     RecordEncoder(final Incarnation incarnation, final int group, final int life)
     {
         this.checksum = new HeaderChecksum(incarnation);
@@ -38,16 +41,7 @@ final class RecordEncoder
     /** Sets the fields of a record that has only a ballot or a slot. */
     RecordEncoder mark(final long ballot, final long slot)
     {
-        header.putByte(RecordDescriptor.ENTRY_KIND_OFFSET, (byte)0);
-        header.putLong(RecordDescriptor.BALLOT_OFFSET, ballot, LITTLE_ENDIAN);
-        header.putLong(RecordDescriptor.SLOT_OFFSET, slot, LITTLE_ENDIAN);
-        header.putLong(RecordDescriptor.ORIGIN_BALLOT_OFFSET, 0, LITTLE_ENDIAN);
-        header.putLong(RecordDescriptor.FIRST_SEQUENCE_OFFSET, 0, LITTLE_ENDIAN);
-        header.putLong(RecordDescriptor.TIME_OFFSET, 0, LITTLE_ENDIAN);
-        header.putInt(RecordDescriptor.EPOCH_OFFSET, 0, LITTLE_ENDIAN);
-        header.putInt(RecordDescriptor.COMMAND_COUNT_OFFSET, 0, LITTLE_ENDIAN);
-        header.putInt(RecordDescriptor.CHECKSUM_OFFSET, 0, LITTLE_ENDIAN);
-        return chain(0, 0);
+        return entry(blank.ballot(ballot).slot(slot)).chain(0, 0);
     }
 
     /** Sets the fields of a mark with acceptor state, at which a truncated journal can start. */

@@ -5,6 +5,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.Entry;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 /** Reads an entry from its record. */
 final class RecordReader
 {
@@ -54,10 +56,10 @@ final class RecordReader
             .originBallot(RecordDescriptor.originBallot(buffer, offset))
             .firstSequence(RecordDescriptor.firstSequence(buffer, offset))
             .timeNs(RecordDescriptor.timeNs(buffer, offset))
-            .epoch(RecordDescriptor.epoch(buffer, offset))
-            .commandCount(RecordDescriptor.commandCount(buffer, offset))
-            .checksum(RecordDescriptor.checksum(buffer, offset))
-            .kind(RecordDescriptor.entryKind(buffer, offset));
+            .epoch(buffer.getInt(offset + RecordDescriptor.EPOCH_OFFSET, LITTLE_ENDIAN))
+            .commandCount(buffer.getInt(offset + RecordDescriptor.COMMAND_COUNT_OFFSET, LITTLE_ENDIAN))
+            .checksum(buffer.getInt(offset + RecordDescriptor.CHECKSUM_OFFSET, LITTLE_ENDIAN))
+            .kind(buffer.getByte(offset + RecordDescriptor.ENTRY_KIND_OFFSET));
         fillBody(segment, position, into);
     }
 

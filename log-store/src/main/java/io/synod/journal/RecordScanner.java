@@ -6,6 +6,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 /**
  * Iterates over a journal's records in files that may be damaged. A header is valid only if its checksum, which covers
  * the incarnation and the position, matches, and if its life is not lower than the previous record's.
@@ -38,17 +40,12 @@ final class RecordScanner
     private long position;
     private int life;
 
-    RecordScanner(
-        final SegmentView segments,
-        final long firstPosition,
-        final Incarnation incarnation,
-        final int group,
-        final int greatestLife)
+    RecordScanner(final SegmentView segments, final long firstPosition, final Identity identity, final int greatestLife)
     {
         this.segments = segments;
-        this.group = group;
+        this.group = identity.group();
         this.greatestLife = greatestLife;
-        this.headerChecksum = new HeaderChecksum(incarnation);
+        this.headerChecksum = new HeaderChecksum(identity.incarnation());
         this.basePosition = firstPosition;
         this.position = segments.at(firstPosition).firstRecord();
     }
@@ -163,7 +160,7 @@ final class RecordScanner
         return length >= RecordDescriptor.HEADER_LENGTH && length <= limit - at &&
             kind >= RecordDescriptor.ACCEPT && kind <= RecordDescriptor.SNAPSHOT &&
             foundLife >= life && foundLife <= greatestLife &&
-            RecordDescriptor.group(buffer, offset) == group &&
+            buffer.getInt(offset + RecordDescriptor.GROUP_OFFSET, LITTLE_ENDIAN) == group &&
             (kind == RecordDescriptor.RE_ACCEPT ? bodyPosition < at : bodyPosition == at) &&
             RecordDescriptor.durablePosition(buffer, offset) <= at &&
             headerChecksum.matches(buffer, offset);

@@ -30,26 +30,21 @@ final class Recovery
     interface Observer
     {
         /** Called for each record. Returning false ends the scan, with the tail after this record. */
-        boolean onRecord(boolean hasItsBody, Segment segment, long position);
+        default boolean onRecord(final boolean hasItsBody, final Segment segment, final long position)
+        {
+            return true;
+        }
 
         /** Called for each invalid range that is followed by a valid record. Returning false ends the scan. */
-        boolean onGap(long position, long limit);
+        default boolean onGap(final long position, final long limit)
+        {
+            return true;
+        }
     }
 
     /** Does nothing, and lets the scan run to its end. */
     static final Observer NO_OBSERVER = new Observer()
     {
-        @Override
-        public boolean onRecord(final boolean hasItsBody, final Segment segment, final long position)
-        {
-            return true;
-        }
-
-        @Override
-        public boolean onGap(final long position, final long limit)
-        {
-            return true;
-        }
     };
 
     /** A range without a valid record, or a record with a damaged body. */
@@ -82,8 +77,7 @@ final class Recovery
     {
         this.files = files;
         this.segments = segments;
-        this.scanner = new RecordScanner(
-            segments, files.firstPosition(), identity.incarnation(), identity.group(), mark.life());
+        this.scanner = new RecordScanner(segments, files.firstPosition(), identity, mark.life());
         this.durablePosition = mark.durablePosition();
         this.isMemoryKept = mark.isMemoryKept(isThisBoot);
         this.lastGoodEnd = scanner.position();
@@ -258,19 +252,14 @@ final class Recovery
 
     private JournalDamage lost(final Damage damage)
     {
-        final long slot = slotAt(damage.position());
+        final Segment segment = segments.at(damage.position());
+        final long slot = RecordDescriptor.slot(segment.buffer, segment.offset(damage.position()));
         final long laterCopy = replacedAt.get(slot);
         return laterCopy > damage.position() ?
             verdict(JournalDamage.Kind.ENTRY_REPLACED, damage.position(), damage.limit(),
                 "the entry of slot " + slot + " cannot be read here; a later copy is at position " + laterCopy + ".") :
             verdict(JournalDamage.Kind.ENTRY_LOST, damage.position(), damage.limit(),
                 "the entry of slot " + slot + " cannot be read: the member will fetch it from its peers.");
-    }
-
-    private long slotAt(final long position)
-    {
-        final Segment segment = segments.at(position);
-        return RecordDescriptor.slot(segment.buffer, segment.offset(position));
     }
 
     private JournalDamage verdict(

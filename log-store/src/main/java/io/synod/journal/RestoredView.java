@@ -19,7 +19,7 @@ record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
         {
             return file;
         }
-        try
+        try (file)
         {
             file.readThrough(pieces.get(0).basePosition());
             final int length = file.buffer().capacity();
@@ -27,10 +27,6 @@ record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
             copy.putBytes(0, file.buffer(), 0, length);
             pieces.forEach(piece -> copy.putBytes(piece.offset(), piece.bytes(), 0, piece.bytes().capacity()));
             return new RestoredView(copy);
-        }
-        finally
-        {
-            file.close();
         }
     }
 

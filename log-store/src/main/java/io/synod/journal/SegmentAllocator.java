@@ -311,7 +311,8 @@ final class SegmentAllocator implements AutoCloseable
 
     private UnsafeBuffer header()
     {
-        return SegmentDescriptor.header(segments.nextBasePosition(), segmentLength, incarnation);
+        return SegmentDescriptor.header(
+            SegmentDescriptor.FORMAT_VERSION, segments.nextBasePosition(), segmentLength, incarnation);
     }
 
     private boolean add()

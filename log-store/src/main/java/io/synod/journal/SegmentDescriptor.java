@@ -59,11 +59,6 @@ final class SegmentDescriptor
         return Long.parseLong(name.substring(0, HEX_DIGITS), 16);
     }
 
-    static UnsafeBuffer header(final long basePosition, final int length, final Incarnation incarnation)
-    {
-        return header(FORMAT_VERSION, basePosition, length, incarnation);
-    }
-
     static UnsafeBuffer header(
         final int format, final long basePosition, final int length, final Incarnation incarnation)
     {

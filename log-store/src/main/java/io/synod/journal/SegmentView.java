@@ -72,28 +72,6 @@ final class SegmentView implements AutoCloseable
         return segment.basePosition + (1L << shift);
     }
 
-    Segments files()
-    {
-        return segments;
-    }
-
-    boolean isGrownByWriter()
-    {
-        return segments.isGrownByWriter();
-    }
-
-    /** Tries to raise {@link #filledLimit} to a position immediately. Writer thread only. */
-    boolean grow(final long neededLimit)
-    {
-        return segments.growing() != null && segments.growing().grow(neededLimit);
-    }
-
-    /** The limit up to which the writer may append, exclusive. */
-    long filledLimit()
-    {
-        return segments.filledLimit();
-    }
-
     /** Uses shared mappings only from this position on. For the writer and the syncer. */
     void shareFrom(final long position)
     {

@@ -23,16 +23,8 @@ import org.agrona.CloseHelper;
 final class Segments implements AutoCloseable
 {
     /** An immutable list of the shared mappings. The syncer publishes a new one for each change. */
-    private static final class Shared
+    private record Shared(long fromNumber, Segment... mapped)
     {
-        private final long fromNumber;
-        private final Segment[] mapped;
-
-        Shared(final long fromNumber, final Segment... mapped)
-        {
-            this.fromNumber = fromNumber;
-            this.mapped = mapped;
-        }
     }
 
     /** Value of {@link #filledLimit} if all segments have their disk blocks. */
@@ -103,7 +95,7 @@ final class Segments implements AutoCloseable
     void share(final long position, final SegmentView.Opener opener)
     {
         final long limit = nextBasePosition();
-        closeShared();
+        close();
         shared = new Shared(position >> shift);
         while (nextBasePosition() < limit)
         {
@@ -225,6 +217,12 @@ final class Segments implements AutoCloseable
         keepFrom(Math.max(keptFrom.getPlain(), position));
         erasedBefore = position;
         wakeSyncer();
+    }
+
+    /** Tries to raise {@link #filledLimit} to a position immediately. */
+    boolean grow(final long neededLimit)
+    {
+        return growing != null && growing.grow(neededLimit);
     }
 
     void wantSuccessor()
@@ -366,11 +364,6 @@ final class Segments implements AutoCloseable
 
     @Override
     public void close()
-    {
-        closeShared();
-    }
-
-    private void closeShared()
     {
         final Shared old = shared;
         shared = new Shared(old.fromNumber + old.mapped.length);

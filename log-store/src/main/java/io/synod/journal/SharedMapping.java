@@ -2,6 +2,7 @@
 package io.synod.journal;
 
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,8 +27,8 @@ final class SharedMapping
     /** Returns a handle to the file's mapping. The file is unmapped when its last handle is closed. */
     synchronized Storage.MappedFile open(final Path path, final int length)
     {
-        final DiskMapping mapping =
-            mappings.computeIfAbsent(path, unmapped -> DiskMapping.openGrowing(path, length).sharing(descriptors));
+        final DiskMapping mapping = mappings.computeIfAbsent(
+            path, unmapped -> DiskMapping.open(path, FileChannel.MapMode.READ_WRITE, length, descriptors));
         users.merge(path, 1, Integer::sum);
         return new Use(path, mapping);
     }

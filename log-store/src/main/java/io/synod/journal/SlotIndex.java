@@ -15,8 +15,11 @@ import io.synod.protocol.Slot;
  */
 final class SlotIndex implements AutoCloseable
 {
-    private static final long NONE = 0;
-    private static final long FAULTY = 1;
+    /** The cell of a slot without a record. */
+    static final long NONE = 0;
+
+    /** The bit of a cell that marks the record's body as damaged. */
+    static final long FAULTY = 1;
 
     private final SlotMemory memory;
     private final int pageShift;
@@ -33,20 +36,15 @@ final class SlotIndex implements AutoCloseable
         this.pageMask = pageSlots - 1;
     }
 
-    void set(final long slot, final long position)
+    /** Sets a slot's cell: the position of its record, with the bit {@link #FAULTY} if the body is damaged. */
+    void set(final long slot, final long cell)
     {
         if (slot < firstSlotKept)
         {
             return;
         }
-        put(slot, position);
+        put(slot, cell);
         lastSlot = Math.max(lastSlot, slot);
-    }
-
-    /** Sets the position of a record whose body is damaged. */
-    void setFaulty(final long slot, final long position)
-    {
-        set(slot, position | FAULTY);
     }
 
     void clear(final long slot)
@@ -118,8 +116,13 @@ final class SlotIndex implements AutoCloseable
     /** Returns the position of a slot's record, or 0 if it is missing or damaged. */
     long position(final long slot)
     {
-        final long found = get(slot);
-        return (found & FAULTY) == 0 ? found : NONE;
+        return intactPosition(get(slot));
+    }
+
+    /** Returns the position in a cell, or 0 if the record is missing or damaged. */
+    static long intactPosition(final long cell)
+    {
+        return (cell & FAULTY) == 0 ? cell : NONE;
     }
 
     /** Returns the position of a slot's record even if it is damaged, or 0 if there is none. */

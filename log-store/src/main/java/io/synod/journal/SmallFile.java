@@ -2,11 +2,12 @@
 package io.synod.journal;
 
 import java.nio.charset.StandardCharsets;
-import java.util.zip.CRC32C;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.BufferCrc;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
@@ -45,11 +46,7 @@ final class SmallFile
 
     static int checksum(final DirectBuffer buffer, final int offset, final int length)
     {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        final CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int)crc.getValue();
+        return new BufferCrc().update(buffer, offset, length).value();
     }
 
     /** Creates or replaces a file atomically. A crash leaves either the old or the new file, complete. */
@@ -95,6 +92,18 @@ final class SmallFile
         if (!isWhole(buffer, magic, checksumOffset))
         {
             throw new StorageFault(name, "is damaged: checksum mismatch. Replace the member.").asDamage();
+        }
+    }
+
+    /** Rejects a file that a newer release wrote, or that does not have the expected length. */
+    static void checkLength(
+        final String name, final DirectBuffer buffer, final long magic, final int newestFormat, final int length)
+    {
+        refuseNewer(name, buffer, 0, magic, newestFormat);
+        if (buffer.capacity() != length)
+        {
+            throw new StorageFault(name, "is " + buffer.capacity() + " bytes long instead of " + length +
+                ": it is truncated. Replace the member.").asDamage();
         }
     }
 

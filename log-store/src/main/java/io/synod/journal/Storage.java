@@ -74,13 +74,7 @@ public interface Storage extends AutoCloseable
     }
 
     /** Returns whether the disk has space for a file. This does not reserve the space. */
-    boolean hasRoomFor(int length);
-
-    /** Like {@link #hasRoomFor(int)}, for the total length of several files. */
-    default boolean hasRoomFor(final long length)
-    {
-        return hasRoomFor((int)Math.min(Integer.MAX_VALUE, length));
-    }
+    boolean hasRoomFor(long length);
 
     /** Like {@link #hasRoomFor}, for a file that a truncation needs. It may release space reserved for that purpose. */
     default boolean makeRoomToTruncate(final long length)
@@ -106,12 +100,9 @@ public interface Storage extends AutoCloseable
     /**
      * Opens a file for paging out rarely used memory. The contents that an earlier process wrote are never read, but
      * their space is reused, so a member that restarts on a full disk has as much space as before. The file grows only
-     * when more is written. The page length is a power of two. The default implementation is always full.
+     * when more is written. The page length is a power of two.
      */
-    default ScratchFile scratch(final int pageLength)
-    {
-        return (place, page) -> null;
-    }
+    ScratchFile scratch(int pageLength);
 
     @Override
     void close();
@@ -171,7 +162,7 @@ public interface Storage extends AutoCloseable
     }
 
     /** A mapped file. Any thread may read and store; only one at a time may call {@link #force}. */
-    interface MappedFile
+    interface MappedFile extends AutoCloseable
     {
         /** The contents of the file; always the same object. */
         UnsafeBuffer buffer();
@@ -208,6 +199,7 @@ public interface Storage extends AutoCloseable
         void readThrough(long position);
 
         /** Unmaps the file. The buffer must not be used any more. */
+        @Override
         void close();
     }
 }

@@ -136,9 +136,17 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         boolean isInterrupted = false;
         try
         {
-            while (!forceUnlessInterrupted())
+            while (true)
             {
-                isInterrupted |= Thread.interrupted();
+                try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
+                {
+                    channel.force(true);
+                    return;
+                }
+                catch (final ClosedByInterruptException e)
+                {
+                    isInterrupted |= Thread.interrupted();
+                }
             }
         }
         finally
@@ -147,19 +155,6 @@ public final class DiskSnapshotStorage implements SnapshotStorage
             {
                 Thread.currentThread().interrupt();
             }
-        }
-    }
-
-    private boolean forceUnlessInterrupted() throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
-        {
-            channel.force(true);
-            return true;
-        }
-        catch (final ClosedByInterruptException e)
-        {
-            return false;
         }
     }
 

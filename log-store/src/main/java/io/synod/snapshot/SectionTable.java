@@ -53,14 +53,7 @@ final class SectionTable
     /** The section with that id, or null. */
     Section find(final int id)
     {
-        for (final Section section : sections)
-        {
-            if (section.id == id)
-            {
-                return section;
-            }
-        }
-        return null;
+        return sections.stream().filter(section -> section.id == id).findFirst().orElse(null);
     }
 
     /** Whether every section starts and ends in {@code [from, limit]}. */

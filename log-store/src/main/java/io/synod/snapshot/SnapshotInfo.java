@@ -15,10 +15,4 @@ public record SnapshotInfo(SnapshotHead head, long length, long writtenMs, long 
     {
         return SnapshotNames.complete(head.slot());
     }
-
-    /** Whether another file has the same contents, so that a transfer of one can be resumed from the other. */
-    public boolean isSameSnapshot(final SnapshotInfo other)
-    {
-        return digest == other.digest && length == other.length && head.equals(other.head);
-    }
 }

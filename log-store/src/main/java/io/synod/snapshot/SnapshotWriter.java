@@ -70,7 +70,7 @@ public final class SnapshotWriter implements AutoCloseable
      */
     public OutputStream section(final int id) throws IOException
     {
-        endSection();
+        CloseHelper.close(current);
         if (id < 0 || sections.find(id) != null || sections.size() == SectionTable.MAX_SECTIONS)
         {
             throw new IllegalArgumentException("section " + id + " cannot be written: ids begin at 0, each is " +
@@ -83,7 +83,7 @@ public final class SnapshotWriter implements AutoCloseable
     /** Completes the file, makes it durable, and adds it to the store. */
     public SnapshotInfo finish() throws IOException
     {
-        endSection();
+        CloseHelper.close(current);
         final long tableOffset = file.length();
         sections.encode(piece);
         writePiece(TABLE_SECTION);
@@ -95,11 +95,6 @@ public final class SnapshotWriter implements AutoCloseable
         isFinished = true;
         close();
         return info;
-    }
-
-    private void endSection() throws IOException
-    {
-        CloseHelper.close(current);
     }
 
     private void writePiece(final int section) throws IOException

@@ -82,7 +82,7 @@ final class BackupFileTest
         final BackupSummary written = OldLog.write(old.source(SLOTS), file());
 
         final Entry[] next = { old.entry(1) };
-        final BackupSummary read = BackupReader.read(file(), new BackupCheck.Contents()
+        final BackupSummary read = BackupReader.read(BackupInput.of(file()), new BackupCheck.Contents()
         {
             @Override
             public void onSnapshot(

@@ -125,7 +125,7 @@ final class HandOvers
             segments.add(segment(new HeapFile(), 0));
             tailMark.setRelease(SegmentDescriptor.HEADER_LENGTH);
             tail = new JournalTail(
-                view(segments), () -> {}, new RecordBuffer(true), encoder, tailMark, new Watermark());
+                view(segments), segments, new RecordBuffer(true, false), encoder, tailMark, new Watermark());
         }
 
         @Actor

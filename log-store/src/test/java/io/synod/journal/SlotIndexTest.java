@@ -44,7 +44,7 @@ final class SlotIndexTest
     void findsTheLastSlotAgainWhenTheOneFarAheadIsGone(final long far)
     {
         index.set(70, 64);
-        index.setFaulty(far, 128);
+        index.set(far, 128 | SlotIndex.FAULTY);
         assertEquals(1, index.faultyCount());
         assertEquals(70, index.lastSlotBelow(far));
 
@@ -96,7 +96,7 @@ final class SlotIndexTest
             }
             else if (choice == 2)
             {
-                index.setFaulty(slot, 8L * (i + 8));
+                index.set(slot, 8L * (i + 8) | SlotIndex.FAULTY);
                 model.put(slot, 0L);
             }
             else
@@ -149,5 +149,4 @@ final class SlotIndexTest
         assertEquals(3, again.lastSlot());
         assertEquals("nothing", Journals.read(again, far));
     }
-
 }

@@ -37,7 +37,9 @@ final class FullSnapshotDiskTest
         disk.delete(Snapshots.nameOf(3));
         final SnapshotStore again = SnapshotStore.open(disk, true);
         final SnapshotInfo kept = Snapshots.write(again, 1);
-        assertTrue(kept.isSameSnapshot(older));
+        assertEquals(older.head(), kept.head());
+        assertEquals(older.length(), kept.length());
+        assertEquals(older.digest(), kept.digest());
         for (long room = 0; room < sample.length(); room += room < 300 ? 1 : 4999)
         {
             disk.room(used + room);

@@ -74,7 +74,9 @@ final class IncomingSnapshotTest
         othersDisk.time(7_000_000_000L);
         final SnapshotStore other = SnapshotStore.open(othersDisk, true);
         final SnapshotInfo others = Snapshots.write(other, SLOT);
-        assertTrue(others.isSameSnapshot(info));
+        assertEquals(info.head(), others.head());
+        assertEquals(info.length(), others.length());
+        assertEquals(info.digest(), others.digest());
         assertFalse(others.equals(info));
         final SnapshotStore store = SnapshotStore.open(disk, true);
         try (IncomingSnapshot incoming = store.receive(info))

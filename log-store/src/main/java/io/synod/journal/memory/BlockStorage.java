@@ -184,9 +184,9 @@ public final class BlockStorage implements Storage
 
     /** Always true until {@link #reportSpace} is called, so that a full disk shows only when a file is filled. */
     @Override
-    public boolean hasRoomFor(final int length)
+    public boolean hasRoomFor(final long length)
     {
-        return !isSpaceReported || hasRoom((long)length);
+        return !isSpaceReported || hasRoom(length);
     }
 
     @Override
@@ -199,8 +199,7 @@ public final class BlockStorage implements Storage
     public void delete(final String name)
     {
         beforeOperation.run();
-        names.remove(name);
-        nameChanges.add(() -> durableNames.remove(name));
+        remove(name);
     }
 
     @Override
@@ -230,33 +229,16 @@ public final class BlockStorage implements Storage
     public ScratchFile scratch(final int pageLength)
     {
         scratch.clear();
-        return new ScratchFile()
+        return (place, page) ->
         {
-            @Override
-            public UnsafeBuffer write(final int place, final UnsafeBuffer page)
+            beforeOperation.run();
+            if (!hasRoom())
             {
-                beforeOperation.run();
-                if (!hasRoom())
-                {
-                    return null;
-                }
-                final UnsafeBuffer inFile =
-                    scratch.computeIfAbsent(place, p -> new UnsafeBuffer(new byte[pageLength]));
-                inFile.putBytes(0, page, 0, pageLength);
-                return new UnsafeBuffer(inFile);
+                return null;
             }
-
-            @Override
-            public void trim()
-            {
-                // An earlier process has left nothing.
-            }
-
-            @Override
-            public void close()
-            {
-                // Its readers have stopped.
-            }
+            final UnsafeBuffer inFile = scratch.computeIfAbsent(place, p -> new UnsafeBuffer(new byte[pageLength]));
+            inFile.putBytes(0, page, 0, pageLength);
+            return new UnsafeBuffer(inFile);
         };
     }
 
@@ -298,7 +280,7 @@ public final class BlockStorage implements Storage
         room = newRoom;
     }
 
-    /** Makes {@link #hasRoomFor(int)} report the real free space from now on. */
+    /** Makes {@link #hasRoomFor(long)} report the real free space from now on. */
     public void reportSpace()
     {
         isSpaceReported = true;

@@ -124,8 +124,8 @@ final class StorageMutants
             "records.onRecord(position, damagedBodies.contains(bodyPosition));",
             "records.onRecord(position, damagedBodies.contains(position));"),
         Mutant.of("The index keeps the first record of a slot", "index", "journal/IndexedRecords.java",
-            "            slots.set(slot, lastRecord);\n",
-            "            if (slots.position(slot) == 0) { slots.set(slot, lastRecord); }\n"),
+            "        slots.set(slot, lastRecord);\n",
+            "        if (slots.position(slot) == 0) { slots.set(slot, lastRecord); }\n"),
         Mutant.of("A slot that changes while its page is copied to the file is as it was", "index",
             "journal/SlotMemory.java",
             "if (!page.isWritable() && !page.isTruncated()",
@@ -154,7 +154,7 @@ final class StorageMutants
             "return makeRoom(recordLength, reserveLength);",
             "return makeRoom(recordLength, 0);"),
         Mutant.of("A record lies where the first segment may lack blocks", "full disk", "journal/JournalTail.java",
-            "if (neededLimit > segments.filledLimit() && !segments.grow(neededLimit))",
+            "if (neededLimit > files.filledLimit() && !files.grow(neededLimit))",
             "if (false)"),
 
         // Truncation.
