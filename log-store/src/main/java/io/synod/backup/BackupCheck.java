@@ -14,17 +14,18 @@ import io.synod.protocol.EntryKind;
 import io.synod.snapshot.SnapshotCheck;
 import io.synod.snapshot.SnapshotDamage;
 
+import static io.synod.backup.BackupFormat.ADVICE;
 import static io.synod.backup.BackupFormat.END_LENGTH;
 import static io.synod.backup.BackupFormat.ENTRY_HEAD_LENGTH;
 import static io.synod.backup.BackupFormat.HEAD_LENGTH;
-import static io.synod.backup.BackupFormat.OTHERS;
 
 /**
- * Verifies every byte of a backup in file order, and passes the valid contents on. It checks both what a member sends
- * and what a file holds.
+ * Verifies every byte of a backup in file order, and passes the valid contents on. It is used both when a backup is
+ * received from a member and when a backup file is read.
  */
 final class BackupCheck
 {
+    /** Receives the verified contents of a backup. */
     interface Contents
     {
         /** Receives bytes of the snapshot file. The file may still turn out to be damaged or truncated. */
@@ -61,6 +62,8 @@ final class BackupCheck
     /** The file offset of the current part. */
     private long offset;
     private long slot;
+
+    /** Whether the current entry's header was read, so that {@link #partLength} includes the body. */
     private boolean isBodyKnown;
     private long digest;
     private BackupSummary summary;
@@ -80,7 +83,7 @@ final class BackupCheck
         {
             if (summary != null)
             {
-                throw new BackupDamage(file, offset, "there is extra data after the end of the backup. " + OTHERS);
+                throw new BackupDamage(file, offset, "there is extra data after the end of the backup. " + ADVICE);
             }
             taken += snapshotLeft > 0 ?
                 takeSnapshot(buffer, index + taken, length - taken) : takePart(buffer, index + taken, length - taken);
@@ -92,7 +95,7 @@ final class BackupCheck
     {
         if (summary == null)
         {
-            throw new BackupDamage(file, offset + filled, "the file is truncated. " + OTHERS);
+            throw new BackupDamage(file, offset + filled, "the file is truncated. " + ADVICE);
         }
         return summary;
     }
@@ -108,9 +111,9 @@ final class BackupCheck
         return offset + filled;
     }
 
-    private int takeSnapshot(final DirectBuffer buffer, final int index, final int room) throws IOException
+    private int takeSnapshot(final DirectBuffer buffer, final int index, final int available) throws IOException
     {
-        final int length = (int)Math.min(room, snapshotLeft);
+        final int length = (int)Math.min(available, snapshotLeft);
         try
         {
             snapshot.accept(buffer, index, length);
@@ -121,7 +124,7 @@ final class BackupCheck
         }
         if (length == snapshotLeft && !snapshot.isComplete())
         {
-            throw new BackupDamage(file, offset, "the snapshot in it is incomplete. " + OTHERS);
+            throw new BackupDamage(file, offset, "the snapshot in it is incomplete. " + ADVICE);
         }
         contents.onSnapshot(head, buffer, index, length);
         snapshotLeft -= length;
@@ -129,9 +132,9 @@ final class BackupCheck
         return length;
     }
 
-    private int takePart(final DirectBuffer buffer, final int index, final int room) throws IOException
+    private int takePart(final DirectBuffer buffer, final int index, final int available) throws IOException
     {
-        final int length = Math.min(room, partLength - filled);
+        final int length = Math.min(available, partLength - filled);
         if (filled + length > part.capacity())
         {
             // Grow with the bytes that arrive, not with the length that an entry claims.
@@ -170,7 +173,7 @@ final class BackupCheck
     }
 
     /** Advances past the current part. */
-    private void begin()
+    private void nextPart()
     {
         offset += filled;
         filled = 0;
@@ -181,9 +184,9 @@ final class BackupCheck
     private void onHead() throws BackupDamage
     {
         final BackupHead read = BackupFormat.decodeHead(file, part);
-        if (!read.isSensible())
+        if (!read.isValid())
         {
-            throw new BackupDamage(file, 0, "the header is invalid: " + read + ". " + OTHERS);
+            throw new BackupDamage(file, 0, "the header is invalid: " + read + ". " + ADVICE);
         }
         checksums = new BlockChecksum(BackupFormat.headChecksum(part));
         digest = BackupFormat.addToDigest(0, BackupFormat.headChecksum(part));
@@ -192,15 +195,15 @@ final class BackupCheck
         slot = read.firstSlot();
         sequences.begin(read);
         head = read;
-        begin();
+        nextPart();
     }
 
     private void onEntryHead() throws BackupDamage
     {
         final int length = BackupFormat.bodyLength(part);
-        if (!BackupFormat.isWhole(part, checksums, offset) || length < 0 || length > BackupFormat.MAX_BODY_LENGTH)
+        if (!BackupFormat.isIntact(part, checksums, offset) || length < 0 || length > BackupFormat.MAX_BODY_LENGTH)
         {
-            throw new BackupDamage(file, offset, "the entry of slot " + slot + " has a checksum mismatch. " + OTHERS);
+            throw new BackupDamage(file, offset, "the entry of slot " + slot + " has a checksum mismatch. " + ADVICE);
         }
         isBodyKnown = true;
         partLength = ENTRY_HEAD_LENGTH + length;
@@ -210,17 +213,17 @@ final class BackupCheck
     {
         BackupFormat.decode(part, entry);
         entry.body(part, ENTRY_HEAD_LENGTH, partLength - ENTRY_HEAD_LENGTH);
-        final boolean isSound = entry.slot() == slot && Ballot.isValid(entry.ballot()) &&
+        final boolean isValid = entry.slot() == slot && Ballot.isValid(entry.ballot()) &&
             Ballot.isValid(entry.originBallot()) && EntryKind.isStorable(entry.kind()) &&
             entryChecksum.matches(entry) && BatchDescriptor.isWellFormed(entry);
-        if (!isSound || !sequences.accept(entry))
+        if (!isValid || !sequences.accept(entry))
         {
-            throw new BackupDamage(file, offset, "the entry of slot " + slot + " is damaged. " + OTHERS);
+            throw new BackupDamage(file, offset, "the entry of slot " + slot + " is damaged. " + ADVICE);
         }
         contents.onEntry(head, entry);
         digest = BackupFormat.addToDigest(digest, BackupFormat.checksumOf(part));
         slot++;
-        begin();
+        nextPart();
     }
 
     private void onEnd() throws BackupDamage
@@ -228,10 +231,10 @@ final class BackupCheck
         final BackupFormat.End end = BackupFormat.decodeEnd(part);
         final long length = offset + END_LENGTH;
         final long entries = head.lastSlot() - head.firstSlot() + 1;
-        if (!BackupFormat.isEnd(part) || !BackupFormat.isWhole(part, checksums, offset) || end.length() != length ||
+        if (!BackupFormat.isEnd(part) || !BackupFormat.isIntact(part, checksums, offset) || end.length() != length ||
             end.entries() != entries || end.nextSequence() != sequences.next() || end.digest() != digest)
         {
-            throw new BackupDamage(file, offset, "the trailer is missing or damaged. " + OTHERS);
+            throw new BackupDamage(file, offset, "the trailer is missing or damaged. " + ADVICE);
         }
         offset = length;
         filled = 0;

@@ -26,7 +26,7 @@ final class BackupFile implements BackupOutput
     private final Path temporary;
     private final boolean isReplacing;
     private final FileChannel channel;
-    private final ByteBuffer piece = ByteBuffer.allocate(1 << 16);
+    private final ByteBuffer chunk = ByteBuffer.allocate(1 << 16);
     private long position;
     private long forcedLength;
     private boolean isFinished;
@@ -39,7 +39,7 @@ final class BackupFile implements BackupOutput
         refuseExisting();
         channel = FileChannel.open(
             temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
-        // If the name is gone, another process finished or abandoned the file between the open and the lock.
+        // If the file is gone, another process finished or abandoned it between the open and the lock.
         if (!tryLock(channel) || !Files.exists(temporary))
         {
             channel.close();
@@ -80,12 +80,12 @@ final class BackupFile implements BackupOutput
         int written = 0;
         while (written < length)
         {
-            final int count = Math.min(piece.capacity(), length - written);
-            buffer.getBytes(index + written, piece.clear(), count);
-            piece.flip();
-            while (piece.hasRemaining())
+            final int count = Math.min(chunk.capacity(), length - written);
+            buffer.getBytes(index + written, chunk.clear(), count);
+            chunk.flip();
+            while (chunk.hasRemaining())
             {
-                position += channel.write(piece, position);
+                position += channel.write(chunk, position);
             }
             written += count;
         }
@@ -106,7 +106,7 @@ final class BackupFile implements BackupOutput
     @Override
     public void finish() throws IOException
     {
-        // An abandoned attempt from another member may have written more.
+        // An abandoned attempt to fetch the backup from another member may have left a longer file.
         channel.truncate(position);
         channel.force(true);
         refuseExisting();

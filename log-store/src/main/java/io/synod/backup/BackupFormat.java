@@ -13,8 +13,8 @@ import io.synod.snapshot.SnapshotInfo;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Encodes and decodes the blocks of a backup file. All numbers are little-endian. {@code docs/internals/snapshots.md}
- * has the layouts.
+ * Encodes and decodes the fixed-length blocks of a backup file: its head (the file header), each entry's header, and
+ * its end block (the trailer). All numbers are little-endian. {@code docs/internals/snapshots.md} has the layouts.
  *
  * <pre>
  *   head | snapshot file, as it is | entry | entry | ... | end
@@ -22,7 +22,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class BackupFormat
 {
-    /** Format 2 is already in use: it marks a stream of several logs, which starts with the same magic number. */
+    /** The next format must be 3, because 2 marks a stream of several logs, which starts with the same magic number. */
     static final int FORMAT = 1;
 
     static final int HEAD_LENGTH = 128;
@@ -98,7 +98,7 @@ final class BackupFormat
         }
         if (new BlockChecksum(0).compute(0, head, HEAD_CHECKSUM_OFFSET) != headChecksum(head))
         {
-            throw new BackupDamage(file, 0, "the header has a checksum mismatch. " + OTHERS);
+            throw new BackupDamage(file, 0, "the header has a checksum mismatch. " + ADVICE);
         }
         final long snapshotLength = head.getLong(48, LITTLE_ENDIAN);
         final SnapshotInfo snapshot = snapshotLength == 0 ? null : new SnapshotInfo(
@@ -109,7 +109,7 @@ final class BackupFormat
             head.getLong(32, LITTLE_ENDIAN), head.getLong(40, LITTLE_ENDIAN), snapshot);
     }
 
-    static final String OTHERS = "Use another backup.";
+    static final String ADVICE = "Use another backup.";
 
     /** Writes an entry's header into a buffer, and returns its checksum. */
     static int encode(final Entry entry, final BlockChecksum checksums, final long offset, final UnsafeBuffer into)
@@ -176,7 +176,7 @@ final class BackupFormat
     }
 
     /** Whether an entry's header or the end block matches its checksum at this offset of this file. */
-    static boolean isWhole(final UnsafeBuffer block, final BlockChecksum checksums, final long offset)
+    static boolean isIntact(final UnsafeBuffer block, final BlockChecksum checksums, final long offset)
     {
         return checksums.compute(offset, block, CHECKSUM_OFFSET) == checksumOf(block);
     }

@@ -6,10 +6,10 @@ import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * The head of a backup file, which describes its contents.
+ * The header of a backup file, which describes its contents.
  *
  * @param clusterId the id of the cluster that was backed up.
- * @param writtenMs when it was taken, in epoch milliseconds, by the clock of the member that served it.
+ * @param writtenMs when the backup was taken, in epoch milliseconds, by the clock of the member that served it.
  * @param firstSlot the slot of its first entry.
  * @param lastSlot  the last slot that it covers; {@code firstSlot - 1} if it has no entries.
  * @param snapshot  a snapshot at a slot from {@code firstSlot - 1} to {@code lastSlot}; null if the member had none, in
@@ -27,15 +27,15 @@ public record BackupHead(long clusterId, long writtenMs, long firstSlot, long la
     }
 
     /** Whether the fields are in range, and the entries continue the snapshot without a gap. */
-    boolean isSensible()
+    boolean isValid()
     {
-        return firstSlot >= 1 && lastSlot <= MAX_NUMBER && (snapshot == null || isSensible(snapshot)) &&
+        return firstSlot >= 1 && lastSlot <= MAX_NUMBER && (snapshot == null || isValid(snapshot)) &&
             lastSlot >= firstSlot - 1 &&
             (snapshot == null ? firstSlot == 1 :
                 snapshot.head().slot() >= firstSlot - 1 && snapshot.head().slot() <= lastSlot);
     }
 
-    private static boolean isSensible(final SnapshotInfo info)
+    private static boolean isValid(final SnapshotInfo info)
     {
         final SnapshotHead head = info.head();
         return info.length() > 0 && (head.ballot() == Ballot.NONE || Ballot.isValid(head.ballot())) &&

@@ -14,7 +14,7 @@ import java.nio.file.StandardOpenOption;
  */
 public record BackupInput(String name, Opener opener)
 {
-    /** Opens the bytes at their start. */
+    /** Opens a channel that reads the backup from its first byte. */
     @FunctionalInterface
     public interface Opener
     {

@@ -19,9 +19,9 @@ public interface BackupOutput extends AutoCloseable
     void write(DirectBuffer buffer, int index, int length) throws IOException;
 
     /**
-     * Discards what was written, so that another backup can follow.
+     * Discards what was written, so that the backup can restart from its first byte.
      *
-     * @throws IOException if a consumer may already have read it.
+     * @throws IOException if the bytes cannot be taken back, because a consumer may already have read them.
      */
     void startAgain() throws IOException;
 

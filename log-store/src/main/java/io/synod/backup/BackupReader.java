@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Reads and verifies a backup from start to end. */
 public final class BackupReader
 {
-    private static final int PIECE_LENGTH = 1 << 20;
+    private static final int CHUNK_LENGTH = 1 << 20;
 
     private BackupReader()
     {
@@ -55,15 +55,15 @@ public final class BackupReader
     static BackupSummary read(final BackupInput input, final BackupCheck.Contents contents) throws IOException
     {
         final BackupCheck check = new BackupCheck(input.name(), contents);
-        final ByteBuffer piece = ByteBuffer.allocate(PIECE_LENGTH);
-        final UnsafeBuffer bytes = new UnsafeBuffer(piece);
+        final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_LENGTH);
+        final UnsafeBuffer bytes = new UnsafeBuffer(chunk);
         try (ReadableByteChannel channel = input.opener().open())
         {
-            int length = channel.read(piece);
+            int length = channel.read(chunk);
             while (length >= 0)
             {
                 check.accept(bytes, 0, length);
-                length = channel.read(piece.clear());
+                length = channel.read(chunk.clear());
             }
         }
         return check.finish();

@@ -24,7 +24,8 @@ public final class BackupSource implements AutoCloseable
     public interface Log
     {
         /**
-         * Reads a decided entry, whose body is valid until the next call. Returns false if it is damaged or truncated.
+         * Reads a decided entry, whose body is valid until the next call. Returns false if the entry is damaged, or has
+         * been truncated from the log.
          */
         boolean read(long slot, Entry into);
     }
@@ -50,8 +51,8 @@ public final class BackupSource implements AutoCloseable
     private boolean isEnded;
 
     /**
-     * Begins a backup of the snapshot and entries that {@code head} describes. The snapshot is null if the head has
-     * none; otherwise it is closed with this source.
+     * Begins a backup of the snapshot and entries that {@code head} describes. {@code snapshot} is null if the backup
+     * has no snapshot; otherwise it is closed with this source.
      */
     public BackupSource(final BackupHead head, final SnapshotReader snapshot, final Log log)
     {
@@ -95,18 +96,18 @@ public final class BackupSource implements AutoCloseable
     }
 
     /** Copies as much of the current part as fits, or prepares the next part and returns 0. */
-    private int readPart(final MutableDirectBuffer into, final int index, final int room) throws IOException
+    private int readPart(final MutableDirectBuffer into, final int index, final int maxLength) throws IOException
     {
         if (blockOffset < blockLength)
         {
-            final int length = Math.min(room, blockLength - blockOffset);
+            final int length = Math.min(maxLength, blockLength - blockOffset);
             into.putBytes(index, block, blockOffset, length);
             blockOffset += length;
             return length;
         }
         if (snapshotOffset < head.snapshotLength())
         {
-            final int length = snapshot.readPiece(snapshotOffset, into, index, room);
+            final int length = snapshot.readPiece(snapshotOffset, into, index, maxLength);
             snapshotOffset += length;
             return length;
         }
@@ -114,7 +115,7 @@ public final class BackupSource implements AutoCloseable
         {
             // Read the entry again, because other code may have used the log's reader since the last call.
             find(slot - 1);
-            final int length = Math.min(room, bodyLength - bodyOffset);
+            final int length = Math.min(maxLength, bodyLength - bodyOffset);
             into.putBytes(index, entry.buffer(), entry.offset() + bodyOffset, length);
             bodyOffset += length;
             return length;

@@ -5,7 +5,7 @@ package io.synod.backup;
  * Describes a backup that has been verified completely.
  *
  * @param length        the file's length in bytes.
- * @param firstSequence the sequence of the first command in its entries.
+ * @param firstSequence the sequence (number in the total order) of the first command in its entries.
  * @param nextSequence  the sequence after the last command that it covers.
  * @param longestBody   the length of the longest entry's body in bytes.
  * @param epoch         the epoch of its last membership; 1 if the members never changed.

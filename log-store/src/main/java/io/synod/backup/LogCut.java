@@ -5,7 +5,9 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 
-/** Ends a restored log at a given command: it drops all later entries, and shortens the batch with that command. */
+/**
+ * Ends a restored log at a given command: it drops all later entries, and shortens the batch that contains the command.
+ */
 final class LogCut
 {
     private final long throughSequence;
@@ -20,7 +22,7 @@ final class LogCut
     /** Shortens the next entry if necessary. Returns false if the entry lies after the cut. */
     boolean take(final BackupHead head, final Entry entry)
     {
-        // Keep every entry that the snapshot covers, even one without commands after the last command.
+        // Keep every entry that the snapshot covers, including entries without commands that follow the last command.
         isPassed |= !head.hasSnapshotOf(entry.slot()) && entry.firstSequence() > throughSequence;
         if (!isPassed && entry.nextSequence() - 1 > throughSequence)
         {

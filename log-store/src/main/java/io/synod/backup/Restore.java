@@ -36,10 +36,11 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     public static final long ALL = Long.MAX_VALUE;
 
     /**
-     * Mixed into the origin, so that restored members do not form a cluster with members that the first release
-     * restored. That release used 1, and would reject the first entry that the newer members decide.
+     * The version of the restore procedure, which is mixed into {@link RestoreMark#origin}. It keeps members restored
+     * by this release from forming a cluster with members restored by the first release (version 1), which would reject
+     * the first entry that the newer members decide.
      */
-    private static final int RULES = 2;
+    private static final int RESTORE_VERSION = 2;
 
     private static final String JOURNAL = "journal";
 
@@ -97,7 +98,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final Rest rest)
         throws IOException
     {
-        refuseUsed(directory);
+        requireEmpty(directory);
         final BackupSummary backup = BackupReader.verify(file);
         checkThrough(backup, throughSequence);
         checkSegments(backup, config);
@@ -143,7 +144,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         }
     }
 
-    private static void refuseUsed(final Path directory) throws IOException
+    private static void requireEmpty(final Path directory) throws IOException
     {
         RestoreMark.refuseUnfinished(directory);
         if (!Files.isDirectory(directory))
@@ -189,7 +190,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     private static long originOf(final BackupSummary backup, final long throughSequence)
     {
         final long last = Math.min(throughSequence, backup.lastSequence());
-        final long origin = BackupFormat.addToDigest(backup.digest() ^ last, RULES);
+        final long origin = BackupFormat.addToDigest(backup.digest() ^ last, RESTORE_VERSION);
         return origin == 0 ? 1 : origin;
     }
 
@@ -201,7 +202,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         }
         if (head.firstSlot() > 1)
         {
-            log.beginBehind(head.firstSlot() - 1, head.snapshot().head().ballot());
+            log.beginAfter(head.firstSlot() - 1, head.snapshot().head().ballot());
         }
     }
 

@@ -21,10 +21,10 @@ import io.synod.protocol.Slot;
  * Records that a data directory was restored from a backup. The file is named {@code restoring} until the directory is
  * complete, and then {@code restored}.
  *
- * @param origin   equal on members that were restored from the same backup to the same command; 0 for a member that
- *                 began with an empty log.
- * @param epoch    the new cluster's first epoch. The log may hold memberships of the old cluster up to this epoch,
- *                 which the new members ignore.
+ * @param origin a hash that is equal on members that were restored from the same backup to the same command; 0 for a
+ *     member that began with an empty log.
+ * @param epoch the new cluster's first epoch (membership number). The log may contain memberships of the old cluster up
+ *     to this epoch, which the new members ignore.
  * @param nextSlot the first slot after the backup, whose entry notifies state machines of the restore. It is
  *                 {@link Slot#NONE} if the first release restored this log, because that release has no such entry.
  */

@@ -16,12 +16,13 @@ import io.synod.role.Acceptor;
  * peer had supplied everything: a snapshot for the truncated prefix, and then each entry as a decided one.
  * <p>
  * <b>Why restored members never decide another value in an old slot.</b> Every record marks its slot as decided, so all
- * members begin with {@code decidedThrough = acceptedThrough = N}, the backup's last slot. No member has a chain:
- * {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So the first candidate has nothing to recover,
- * its recovery end is {@code N}, and it proposes from {@code N + 1} on. {@code promisedBallot} is the greatest ballot
- * in the entries. Candidates choose a higher one, so each new entry has a higher ballot than all old ones, as every log
- * requires. What the old cluster promised or accepted after the backup is irrelevant: each directory gets a new
- * incarnation, so the old members are not part of the new cluster.
+ * members begin with {@code decidedThrough = acceptedThrough = N}, the backup's last slot. No member has a chain (a run
+ * of consecutive slots accepted at one ballot): {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So
+ * the first candidate has nothing to recover, its recovery end (the last slot that it must propose again) is {@code N},
+ * and it proposes from {@code N + 1} on. {@code promisedBallot} is the greatest ballot in the entries. Candidates
+ * choose a higher one, so each new entry has a higher ballot than all old ones, as every log requires. What the old
+ * cluster promised or accepted after the backup is irrelevant: each directory gets a new incarnation (random identity),
+ * so the old members are not part of the new cluster.
  * <p>
  * This argument needs the same {@code N} on all members. Otherwise members with a shorter log could form a quorum and
  * fill slots that the others know to be decided. So at their first startup, members exchange what they were restored
@@ -49,7 +50,7 @@ final class RestoredLog
     }
 
     /** Starts the log after a slot that only the snapshot covers. */
-    void beginBehind(final long slot, final long ballot) throws IOException
+    void beginAfter(final long slot, final long ballot) throws IOException
     {
         while (acceptor.install(ballot, slot) == Journal.FULL)
         {
@@ -65,8 +66,8 @@ final class RestoredLog
         }
         if (journal.isStateDue() && acceptor.describe(state))
         {
-            // Like a running member, so that the log can later be truncated here. If there is no space now, the next
-            // entry retries.
+            // Record the acceptor's state as a running member does, so that the log can later be truncated here. If
+            // there is no space now, the next entry retries.
             journal.appendState(state.decided(entry.slot(), entry.timeNs()));
         }
         if (journal.tailPosition() - forcedPosition >= FORCE_STEP)

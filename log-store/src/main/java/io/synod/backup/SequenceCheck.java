@@ -24,8 +24,8 @@ final class SequenceCheck
     void begin(final BackupHead head)
     {
         snapshot = head.snapshot() == null ? null : head.snapshot().head();
-        final boolean isBehindSnapshot = snapshot != null && snapshot.slot() == head.firstSlot() - 1;
-        if (isBehindSnapshot)
+        final boolean followsSnapshot = snapshot != null && snapshot.slot() == head.firstSlot() - 1;
+        if (followsSnapshot)
         {
             next = snapshot.nextSequence();
             timeNs = snapshot.timeNs();
@@ -39,7 +39,7 @@ final class SequenceCheck
         epoch = snapshot == null ? 1 : snapshot.epoch();
     }
 
-    /** Returns false if the entry cannot follow those before it. */
+    /** Returns false if the entry cannot follow the previous entries. */
     boolean accept(final Entry entry)
     {
         if (next == UNKNOWN)

@@ -17,8 +17,8 @@ import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
 
 /**
- * Creates the backup of a log that never ran, from its commands. The same arguments give the same bytes, so each member
- * of a new cluster can create and restore it on its own.
+ * Creates a backup file from a list of commands, without a running cluster. The same arguments give the same bytes, so
+ * each member of a new cluster can create and restore it on its own.
  */
 public final class SyntheticBackup
 {
@@ -35,13 +35,13 @@ public final class SyntheticBackup
     {
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(writtenMs);
         final BackupHead head = new BackupHead(1, writtenMs, 1, commands.size() + 2L, null);
-        final UnsafeBuffer piece = new UnsafeBuffer(new byte[1 << 16]);
+        final UnsafeBuffer chunk = new UnsafeBuffer(new byte[1 << 16]);
         try (BackupSource source = new BackupSource(head, null, (slot, into) -> read(commands, timeNs, slot, into));
             OutputStream out = Files.newOutputStream(file))
         {
             while (!source.isComplete())
             {
-                out.write(piece.byteArray(), 0, source.read(piece, 0, piece.capacity()));
+                out.write(chunk.byteArray(), 0, source.read(chunk, 0, chunk.capacity()));
             }
         }
     }

@@ -15,12 +15,15 @@ import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A file that is being created. It is zero-filled in pieces, so that its disk blocks exist before it is mapped. */
+/**
+ * A file that is being created. It is filled with zeros, one fixed-size write (a piece) at a time, so that its disk
+ * blocks exist before it is mapped.
+ */
 final class DiskFile implements Storage.NewFile
 {
     private final Path path;
     private final int length;
-    private final Consumer<IOException> onNoRoom;
+    private final Consumer<IOException> onDiskFull;
     private final boolean isReused;
 
     /** Freed explicitly, because a process that does not allocate may never run the garbage collector. */
@@ -34,12 +37,12 @@ final class DiskFile implements Storage.NewFile
         final Path path,
         final int length,
         final int pieceLength,
-        final Consumer<IOException> onNoRoom,
+        final Consumer<IOException> onDiskFull,
         final boolean isReused)
     {
         this.path = path;
         this.length = length;
-        this.onNoRoom = onNoRoom;
+        this.onDiskFull = onDiskFull;
         this.isReused = isReused;
         this.zeros = ByteBuffer.allocateDirect(Math.min(length, pieceLength));
     }
@@ -49,20 +52,21 @@ final class DiskFile implements Storage.NewFile
     {
         try
         {
-            channel = make();
+            channel = openChannel();
             try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw"))
             {
                 file.setLength(length);
             }
-            // Write a whole piece, because the size of the first write determines how the file is cached.
+            // Write a whole piece of zeros first, because the size of the first write determines how the file is
+            // cached.
             fillTo(Math.min(length, zeros.capacity()));
             put(0, head);
             isBegun = true;
             return true;
         }
-        catch (final IOException refused)
+        catch (final IOException failure)
         {
-            return refuse(refused);
+            return onWriteFailed(failure);
         }
     }
 
@@ -73,7 +77,7 @@ final class DiskFile implements Storage.NewFile
         {
             if (channel == null)
             {
-                channel = make();
+                channel = openChannel();
             }
             fillTo((int)Math.min(length, (long)filled + fillLength));
             if (!isBegun && length > zeros.capacity())
@@ -83,9 +87,9 @@ final class DiskFile implements Storage.NewFile
             }
             return true;
         }
-        catch (final IOException refused)
+        catch (final IOException failure)
         {
-            return refuse(refused);
+            return onWriteFailed(failure);
         }
     }
 
@@ -98,16 +102,16 @@ final class DiskFile implements Storage.NewFile
         }
     }
 
-    /** Deletes the file after a failed write. Returns false if the disk is full, and throws if it has failed. */
-    private boolean refuse(final IOException refused)
+    /** Deletes the file after a failed write. Returns false if the disk is full, and throws if it is broken. */
+    private boolean onWriteFailed(final IOException failure)
     {
-        final boolean isNoRoom = channel == null || DiskStorage.isNoRoom(path, refused, length - filled);
+        final boolean isDiskFull = channel == null || DiskStorage.isDiskFull(path, failure, length - filled);
         remove();
-        if (!isNoRoom)
+        if (!isDiskFull)
         {
-            throw DiskStorage.fault(path.getFileName().toString(), "cannot be preallocated", refused);
+            throw DiskStorage.fault(path.getFileName().toString(), "cannot be preallocated", failure);
         }
-        onNoRoom.accept(refused);
+        onDiskFull.accept(failure);
         return false;
     }
 
@@ -171,7 +175,7 @@ final class DiskFile implements Storage.NewFile
         }
     }
 
-    private FileChannel make() throws IOException
+    private FileChannel openChannel() throws IOException
     {
         if (isReused)
         {

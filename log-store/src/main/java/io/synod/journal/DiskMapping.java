@@ -32,9 +32,9 @@ final class DiskMapping implements Storage.MappedFile
     private final UnsafeBuffer buffer;
 
     /** The channel that {@link #writeThrough} uses; null until it is needed. */
-    private FileChannel written;
+    private FileChannel writeChannel;
 
-    /** May close {@link #written} at any time; null if the descriptor is not shared. */
+    /** May close {@link #writeChannel} at any time; null if the descriptor is not shared. */
     private final SharedDescriptors descriptors;
 
     private DiskMapping(final Path path, final MappedByteBuffer bytes, final SharedDescriptors descriptors)
@@ -128,11 +128,11 @@ final class DiskMapping implements Storage.MappedFile
             {
                 try
                 {
-                    if (written == null)
+                    if (writeChannel == null)
                     {
                         beginWriting();
                     }
-                    written.write(bytes, (long)offset + bytes.position() - from);
+                    writeChannel.write(bytes, (long)offset + bytes.position() - from);
                 }
                 catch (final ClosedChannelException e)
                 {
@@ -158,10 +158,10 @@ final class DiskMapping implements Storage.MappedFile
 
     private void beginWriting() throws IOException
     {
-        written = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE));
+        writeChannel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE));
         if (descriptors != null)
         {
-            descriptors.add(written);
+            descriptors.add(writeChannel);
         }
     }
 
@@ -174,14 +174,14 @@ final class DiskMapping implements Storage.MappedFile
     @Override
     public void endWriting()
     {
-        if (written != null)
+        if (writeChannel != null)
         {
             if (descriptors != null)
             {
-                descriptors.remove(written);
+                descriptors.remove(writeChannel);
             }
-            CloseHelper.close(written);
-            written = null;
+            CloseHelper.close(writeChannel);
+            writeChannel = null;
             SpareDescriptors.refill();
         }
     }
@@ -228,7 +228,7 @@ final class DiskMapping implements Storage.MappedFile
                 name, position == StorageFault.NO_POSITION ? position : position + at,
                 "cannot be read at byte " + at + " of the file or after it: " + e + ". The disk has lost data: " +
                     "replace the member.", e);
-            // Subclasses of IOException mean a failed open or an interrupt, not damaged data.
+            // A subclass of IOException means a failed open or an interrupt, not damaged data.
             throw e.getClass() == IOException.class ? fault.asDamage() : fault;
         }
         finally

@@ -35,18 +35,19 @@ final class DiskReserve
         length = path.toFile().length();
     }
 
+    /** Returns how many bytes the file is shorter than it should be. */
     long lacking()
     {
         return Math.max(0, wanted - length);
     }
 
     /** Returns whether this many bytes are free, after shrinking the file if that is necessary and sufficient. */
-    boolean draw(final long needed)
+    boolean ensureFree(final long needed)
     {
-        return usable() >= needed + MARGIN || giveUp(needed);
+        return usable() >= needed + MARGIN || shrink(needed);
     }
 
-    private synchronized boolean giveUp(final long needed)
+    private synchronized boolean shrink(final long needed)
     {
         final long usable = usable();
         if (usable + length < needed)

@@ -7,8 +7,8 @@ import io.synod.annotation.Internal;
 
 /**
  * Reserves the disk space that a node needs to truncate named logs when the disk is full. One reserve is for the
- * catalog's journal, which must commit the new retention, and one for the small files that each truncation writes.
- * Thread-safe.
+ * journal of the catalog (the log that lists the named logs), which must store the new retention settings, and one for
+ * the small files that each truncation writes. Thread-safe.
  */
 @Internal
 public final class DiskReserves
@@ -39,15 +39,18 @@ public final class DiskReserves
     /** Returns whether a file that a truncation needs will fit, after releasing reserved space if necessary. */
     public boolean makeRoomToTruncate(final long length)
     {
-        return truncation.draw(length);
+        return truncation.ensureFree(length);
     }
 
-    /** Returns whether a journal may grow. The catalog may use its reserve; other logs must leave space for both. */
+    /**
+     * Returns whether a journal may grow. The catalog may use its reserve; other logs must leave space for both
+     * reserves.
+     */
     boolean mayGrow(final boolean isCatalog, final long length)
     {
         if (isCatalog)
         {
-            return catalog.draw(length);
+            return catalog.ensureFree(length);
         }
         final long lacking = catalog.lacking() + truncation.lacking();
         return lacking == 0 || catalog.usable() >= length + lacking;

@@ -17,8 +17,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A scratch file on disk, which is read through mappings and written with system calls. A system call reports a full
- * disk, whereas a store into a mapping would crash the JVM with SIGBUS.
+ * The file to which the slot index pages out. It is read through mappings and written with system calls. A system call
+ * reports a full disk, whereas a store into a mapping would crash the JVM with SIGBUS.
  */
 final class DiskScratch implements Storage.ScratchFile
 {

@@ -78,7 +78,7 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Opens and locks a directory that holds the journal of one member and nothing else. Creates it if it does not
+     * Opens and locks a directory that contains the journal of one member and nothing else. Creates it if it does not
      * exist.
      *
      * @throws ConfigException if another process, or another part of this one, has it open.
@@ -98,7 +98,10 @@ public final class DiskStorage implements Storage
         return open(directory, Objects.requireNonNull(descriptors));
     }
 
-    /** Makes this directory respect and use a node's reserves. Call this before its journal is opened. */
+    /**
+     * Makes this journal share a node's reserved disk space ({@link DiskReserves}). Call this before its journal is
+     * opened.
+     */
     public DiskStorage reserving(final DiskReserves newReserves, final boolean isOfCatalog)
     {
         reserves = newReserves;
@@ -183,13 +186,13 @@ public final class DiskStorage implements Storage
     @Override
     public NewFile create(final String name, final int length, final int pieceLength)
     {
-        return new DiskFile(directory.resolve(name), length, pieceLength, this::onNoRoom, false);
+        return new DiskFile(directory.resolve(name), length, pieceLength, this::onDiskFull, false);
     }
 
     @Override
     public NewFile reuse(final String name, final int length, final int pieceLength)
     {
-        return new DiskFile(directory.resolve(name), length, pieceLength, this::onNoRoom, true);
+        return new DiskFile(directory.resolve(name), length, pieceLength, this::onDiskFull, true);
     }
 
     @Override
@@ -225,7 +228,8 @@ public final class DiskStorage implements Storage
         int filled = offset;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE)))
         {
-            // A header-sized write may be the padding that lets the journal be truncated, so it is always allowed.
+            // A write no longer than a record header is always allowed: it may be the padding that closes a segment,
+            // without which the journal could not be truncated.
             if (reserves != null && length > RecordDescriptor.HEADER_LENGTH && !mayGrow(limit - channel.size()))
             {
                 return false;
@@ -237,13 +241,13 @@ public final class DiskStorage implements Storage
             }
             return true;
         }
-        catch (final IOException refused)
+        catch (final IOException failure)
         {
-            if (!isNoRoom(path, refused, limit - filled))
+            if (!isDiskFull(path, failure, limit - filled))
             {
-                throw fault(name, "cannot be preallocated", refused);
+                throw fault(name, "cannot be preallocated", failure);
             }
-            onNoRoom(refused);
+            onDiskFull(failure);
             return false;
         }
         finally
@@ -268,7 +272,7 @@ public final class DiskStorage implements Storage
         {
             // Java does not report whether the disk is full. A retry is safe, because nothing relies on the new name
             // yet.
-            onNoRoom(noRoom);
+            onDiskFull(noRoom);
             return false;
         }
     }
@@ -276,7 +280,7 @@ public final class DiskStorage implements Storage
     @Override
     public boolean makeRoomToTruncate(final long length)
     {
-        return reserves == null ? hasRoomFor(length) : reserves.makeRoomToTruncate(length);
+        return reserves == null ? hasSpaceFor(length) : reserves.makeRoomToTruncate(length);
     }
 
     private boolean mayGrow(final long length)
@@ -290,7 +294,7 @@ public final class DiskStorage implements Storage
     }
 
     @Override
-    public boolean hasRoomFor(final long length)
+    public boolean hasSpaceFor(final long length)
     {
         if (!mayGrow(length))
         {
@@ -402,7 +406,7 @@ public final class DiskStorage implements Storage
         return new StorageFault(name, StorageFault.NO_POSITION, found + ": " + cause, cause);
     }
 
-    private void onNoRoom(final IOException reason)
+    private void onDiskFull(final IOException reason)
     {
         refusal = reason.toString();
     }
@@ -453,9 +457,9 @@ public final class DiskStorage implements Storage
      * message, which may be translated, so this also checks whether the {@code lacking} bytes are free. An interrupted
      * write is treated like a full disk, so that it is retried.
      */
-    public static boolean isNoRoom(final Path path, final IOException refused, final long lacking)
+    public static boolean isDiskFull(final Path path, final IOException failure, final long lacking)
     {
-        if (refused instanceof ClosedByInterruptException || SystemErrors.isDiskFull(refused))
+        if (failure instanceof ClosedByInterruptException || SystemErrors.isDiskFull(failure))
         {
             return true;
         }
@@ -465,7 +469,7 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException unknown)
         {
-            refused.addSuppressed(unknown);
+            failure.addSuppressed(unknown);
             return false;
         }
     }
@@ -497,7 +501,10 @@ public final class DiskStorage implements Storage
             new FileAttribute<?>[0];
     }
 
-    /** Without a boot id from the system, every restart of the process is treated as a reboot, which is safe. */
+    /**
+     * Returns a number that changes with each reboot. If the system provides none, the number is random, so that every
+     * restart of the process is treated as a reboot, which is safe.
+     */
     static long readBootId()
     {
         try

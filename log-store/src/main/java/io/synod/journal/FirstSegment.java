@@ -4,7 +4,7 @@ package io.synod.journal;
 /**
  * Creates and preallocates a journal's first segment. So that a new member starts quickly, the segment is used before
  * it has all its disk blocks: startup zero-fills the part that the first commands need, and the syncer thread fills the
- * rest. The writer stays below {@link Segments#filledLimit}.
+ * rest. The writer (the thread that appends records) stays below {@link Segments#filledLimit}.
  *
  * <pre>
  *    header   records      tail     zeros    filledLimit    zeros that may lack blocks    64 MiB
@@ -14,8 +14,9 @@ package io.synod.journal;
  * The second segment is created only after the first is filled. So after a crash only a sole segment can be sparse, and
  * the next startup fills it again from the tail.
  * <p>
- * In a small journal the file ends at the filled limit instead, and the writer extends it ({@link GrowingSegment}). A
- * small journal that closes a segment early continues in another such file, the successor.
+ * In a {@linkplain Storage#isSmall small} journal the file ends at the filled limit instead, and the writer extends it
+ * ({@link GrowingSegment}). A small journal that closes a segment early continues in a new short file, called the
+ * <em>successor</em>.
  */
 final class FirstSegment
 {
@@ -38,12 +39,12 @@ final class FirstSegment
     }
 
     /** Creates the file in a new directory. Its length, header and name are durable when this returns. */
-    void make(final Incarnation incarnation)
+    void createFirst(final Incarnation incarnation)
     {
         final int length = segments.segmentLength();
         final String name = SegmentDescriptor.nameOf(segments.nextBasePosition());
         final int fileLength = storage.isSmall() ? GrowingSegment.firstLength(length) : length;
-        refuseNoRoom(storage.hasRoomFor(fileLength) && create(incarnation, fileLength), name);
+        requireSpace(storage.hasSpaceFor(fileLength) && create(incarnation, fileLength), name);
         segments.found(name);
         onFound(fileLength, true);
     }
@@ -58,7 +59,7 @@ final class FirstSegment
             return false;
         }
         final GrowingSegment successor = new GrowingSegment(storage, segments, position, fileLength);
-        // Offer before adding, so that the writer cannot mistake the file for a full-length segment.
+        // Publish the successor before adding its file, so that the writer cannot mistake it for a full-length segment.
         segments.offer(successor);
         segments.add(new Segment(successor.name, storage.openGrowing(successor.name, segments.segmentLength())));
         return true;
@@ -90,8 +91,8 @@ final class FirstSegment
     }
 
     /**
-     * Called when startup has found the tail. Only the last file can grow, so if the writer's move to a short successor
-     * was not durable, this deletes the files after the tail.
+     * Called when startup has found the tail. If the tail lies before a successor, the writer's move to that file was
+     * not durable. Only the last file can grow, so this then deletes the files after the tail.
      */
     void onRecovered(final SegmentView scanned, final long tailPosition)
     {
@@ -133,7 +134,7 @@ final class FirstSegment
      * Zero-fills the segment from a position on, and returns whether there was anything to fill. Startup calls this
      * before it stores into the mapping, because on a full disk a store into a page without a block kills the process.
      */
-    boolean fillBehind(final long position)
+    boolean fillFrom(final long position)
     {
         if (isFilled() || !segments.contains(position))
         {
@@ -143,7 +144,7 @@ final class FirstSegment
         final int offset = (int)(position - lastBasePosition());
         final boolean isShort = segments.growing() != null;
         final int length = isShort ? (int)(segments.filledLimit() - position) : segments.segmentLength() - offset;
-        refuseNoRoom(storage.fill(name, offset, length, SegmentAllocator.PIECE_LENGTH), name);
+        requireSpace(storage.fill(name, offset, length, SegmentAllocator.PIECE_LENGTH), name);
         if (!isShort)
         {
             segments.filledLimit(Segments.ALL_FILLED);
@@ -161,7 +162,7 @@ final class FirstSegment
         if (!isFilled() && segments.growing() == null)
         {
             segments.filledLimit(tailPosition);
-            refuseNoRoom(fill(tailPosition), segments.at(tailPosition).name);
+            requireSpace(fill(tailPosition), segments.at(tailPosition).name);
         }
     }
 
@@ -196,7 +197,7 @@ final class FirstSegment
         return true;
     }
 
-    private void refuseNoRoom(final boolean hasRoom, final String name)
+    private void requireSpace(final boolean hasRoom, final String name)
     {
         if (!hasRoom)
         {

@@ -4,9 +4,10 @@ package io.synod.journal;
 import org.agrona.BitUtil;
 
 /**
- * Extends the last segment of a small journal while its file is shorter than a segment. That is either the first
- * segment, or the successor of one that was closed early. The writer doubles the file when a record needs the space.
- * This takes no fsync, because the new length need not be durable before the records are.
+ * Extends the last segment of a {@linkplain Storage#isSmall small} journal while its file is shorter than a segment.
+ * That is either the first segment, or the successor (next file) of a segment that was closed early. The writer doubles
+ * the file when a record needs the space. This takes no fsync, because the new length need not be durable before the
+ * records are.
  * <p>
  * The syncer takes over in two cases: it fills the second half, which would block the writer too long, and it retries a
  * step that failed on a full disk. Only one of the two threads extends the file at a time.
@@ -43,7 +44,9 @@ final class GrowingSegment
         segments.filledLimit(basePosition + initialLength);
     }
 
-    /** Extends the file for its last record, since the syncer no longer extends a file that has a successor. */
+    /**
+     * Extends the file for the padding record that closes it. The syncer no longer extends a file that has a successor.
+     */
     boolean extendFor(final long position, final int length)
     {
         return storage.makeRoomToTruncate(length) &&
@@ -97,6 +100,7 @@ final class GrowingSegment
         }
     }
 
+    /** Decides which thread extends the file next: the writer, or from half the segment length on, the syncer. */
     private void passTurn(final int fileLength)
     {
         wantedLength = fileLength < segments.segmentLength() / 2 ? WRITERS_TURN : segments.segmentLength();

@@ -7,9 +7,10 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.Entry;
 
 /**
- * Finds the current record of each slot, in a writable or a read-only journal. It also tracks staged records, which
- * become current once their whole chain is stored. Used only by the writer thread; {@link JournalReader}s on other
- * threads see only the {@link SlotIndex}.
+ * Finds the current record of each slot, in a writable or a read-only journal. It also tracks <em>staged</em> records,
+ * which a new leader has sent while it recovers old slots. They become current together, once that leader's whole chain
+ * (run of consecutive slots) is stored. Used only by the writer thread; {@link JournalReader}s on other threads see
+ * only the {@link SlotIndex}.
  */
 abstract class IndexedRecords implements JournalRecords, AutoCloseable
 {
@@ -132,9 +133,9 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     @Override
     public boolean readHeader(final long slot, final Entry into)
     {
-        final boolean isThere = fill(slot, slots.positionOfAny(slot), into);
+        final boolean isFound = fill(slot, slots.positionOfAny(slot), into);
         into.noBody();
-        return isThere;
+        return isFound;
     }
 
     @Override

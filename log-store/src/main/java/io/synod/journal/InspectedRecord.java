@@ -54,16 +54,19 @@ public final class InspectedRecord
         return RecordDescriptor.length(segment.buffer, offset());
     }
 
+    /** The number of the member's startup during which the record was written. */
     public int life()
     {
         return RecordDescriptor.life(segment.buffer, offset());
     }
 
+    /** The first slot of the chain: the run of consecutive slots accepted at this record's ballot. */
     public long chainFrom()
     {
         return RecordDescriptor.chainFrom(segment.buffer, offset());
     }
 
+    /** The last slot that the ballot's leader proposed again after its election. */
     public long recoveryEnd()
     {
         return RecordDescriptor.recoveryEnd(segment.buffer, offset());
@@ -83,7 +86,7 @@ public final class InspectedRecord
 
     /**
      * Returns the record's entry, always in the same object. It has a body only if this record contains one. For a
-     * promise or a mark, only the ballot and the slot are meaningful.
+     * promise, a decided mark or a snapshot record, only the ballot and the slot are meaningful.
      */
     public Entry entry()
     {

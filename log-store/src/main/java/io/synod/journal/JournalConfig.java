@@ -8,9 +8,9 @@ import io.synod.protocol.ConfigException;
 /**
  * The configuration of a journal.
  *
- * @param clusterId      any number. Another cluster's directory is rejected.
+ * @param clusterId identifies the cluster; any number. Another cluster's directory is rejected.
  * @param memberId       the member's id. Another member's directory is rejected.
- * @param group          the group to which the records belong.
+ * @param group the id of the log to which the records belong.
  * @param segmentLength  the size of each file in bytes, a power of two in {@code [2^12, 2^30]}. It is fixed when the
  *                       directory is first used.
  * @param durability     how durably a record is stored before it is acknowledged.
@@ -66,7 +66,8 @@ public record JournalConfig(
 
     /**
      * Checks that the largest batch fits in a segment, together with the header and the space reserved for promises.
-     * Call this before opening anything. It checks the configured length; an existing directory keeps its original one.
+     * Call this before opening anything. It checks the configured length; an existing directory keeps its original
+     * length.
      *
      * @param maxBatchLength the member's maximum batch length in bytes.
      * @return this.

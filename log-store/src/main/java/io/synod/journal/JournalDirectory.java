@@ -8,9 +8,10 @@ import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Opens a journal's directory at startup. It creates the files of a new directory, scans the records and removes a torn
- * tail. It rejects a directory that belongs to another member or has lost acknowledged records. Every step can be
- * repeated, so a crash during startup is safe.
+ * Opens a journal's directory at startup. "The mark" is the file {@link Mark}, and "force" means fsync. It creates the
+ * files of a new directory, scans the records and removes a tail that a crash left incomplete. It rejects a directory
+ * that belongs to another member or has lost acknowledged records. Every step can be repeated, so a crash during
+ * startup is safe.
  */
 record JournalDirectory(Storage storage, Identity identity, Mark mark)
 {
@@ -55,7 +56,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
 
     private MappedJournal open(final Segments segments, final JournalConfig config)
     {
-        refuseLostMemory();
+        refuseLostPageCache();
         removeTruncated(segments.firstPosition());
         findSegments(storage, segments);
         refuseNoSegments(identity, mark, segments);
@@ -64,13 +65,13 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             return openNew(segments, first, config);
         }
-        final boolean isEnoughInMemory = config.durability() == Durability.WRITTEN &&
+        final boolean isPageCacheEnough = config.durability() == Durability.WRITTEN &&
             mark.isMemoryKept(mark.bootId() == storage.bootId()) && !mark.isForceInDoubt();
         try (SegmentView scanned = checkedView(storage, identity, segments, storage.mappedSegments()))
         {
             final Recovery recovery = recover(segments, scanned, first);
             final long durablePosition =
-                isEnoughInMemory ? recovery.durablePosition() : forceAgain(scanned, recovery.tailPosition());
+                isPageCacheEnough ? recovery.durablePosition() : forceAgain(scanned, recovery.tailPosition());
             mark.begin(durablePosition, storage.bootId(), config.durability());
             share(segments, first, recovery.tailPosition());
             return new MappedJournal(this, segments, recovery.tailPosition(), recovery.damagedBodies, config);
@@ -80,7 +81,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     /** Opens a new journal, without a scan: its only segment is empty. */
     private MappedJournal openNew(final Segments segments, final FirstSegment first, final JournalConfig config)
     {
-        first.make(identity.incarnation());
+        first.createFirst(identity.incarnation());
         final long tailPosition = segments.firstPosition() + SegmentDescriptor.HEADER_LENGTH;
         mark.begin(tailPosition, storage.bootId(), config.durability());
         share(segments, first, tailPosition);
@@ -149,7 +150,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             config.startPosition(), incarnation).write(storage);
     }
 
-    private void refuseLostMemory()
+    private void refuseLostPageCache()
     {
         if (mark.life() > 0 && !mark.isClean() && mark.level() != Durability.FLUSHED &&
             mark.bootId() != storage.bootId())
@@ -201,7 +202,10 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** A segment may be short if it is the last one, or if it was closed early, so that the next one began short. */
+    /**
+     * A segment may be short if it is the last one, or if it was closed early, in which case the next one was created
+     * as a short file.
+     */
     private static boolean mayBeShort(final Storage storage, final Segments segments, final long nextBasePosition)
     {
         if (!segments.contains(nextBasePosition))
@@ -228,13 +232,13 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         final Recovery recovery = new Recovery(
             files, segments, identity, mark, mark.bootId() == storage.bootId()).run();
         first.onRecovered(segments, recovery.tailPosition());
-        if (mark.isCutting() || recovery.firstByteBehindTail() >= 0)
+        if (mark.isCutting() || recovery.firstByteAfterTail() >= 0)
         {
             final boolean wasBegun = mark.isCutting();
             mark.cut();
             // Zeros written just now, or by an interrupted startup, may exist only in the page cache.
-            final boolean isAgain = first.fillBehind(recovery.tailPosition()) || wasBegun;
-            recovery.cutTail(isAgain);
+            final boolean isRewriteNeeded = first.fillFrom(recovery.tailPosition()) || wasBegun;
+            recovery.cutTail(isRewriteNeeded);
         }
         return recovery;
     }
@@ -245,7 +249,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
      */
     private long forceAgain(final SegmentView segments, final long tailPosition)
     {
-        // A clean shutdown has synced everything. The mark must stay clean, in case this startup fails.
+        // A clean shutdown has synced everything. The mark must keep recording that, in case this startup fails.
         if (!mark.isClean())
         {
             final long from = Math.max(firstPosition(identity, mark), mark.durablePosition());

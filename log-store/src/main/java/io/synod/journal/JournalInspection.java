@@ -17,7 +17,8 @@ import io.synod.protocol.ConfigException;
 /**
  * Reads a journal without changing it, even while a member is using it. It maps files read-only, creates none in the
  * directory, and takes no lock. A scan may or may not see records that are appended concurrently. If the member
- * truncates its log meanwhile, the scan resumes at the log's new start.
+ * truncates its log meanwhile, the scan resumes at the log's new start. "The mark" is the file {@code mark}, which
+ * stores the durable position and how the last run ended.
  */
 @Internal
 public final class JournalInspection implements AutoCloseable
@@ -63,7 +64,7 @@ public final class JournalInspection implements AutoCloseable
      * Opens a journal and finds its files, but does not scan the records yet.
      *
      * @throws ConfigException if the directory contains no journal, or cannot be read.
-     * @throws StorageFault if identity or mark is damaged, or a segment is missing.
+     * @throws StorageFault if the file {@code identity} or {@code mark} is damaged, or a segment is missing.
      */
     public static JournalInspection open(final Path directory)
     {
@@ -77,13 +78,16 @@ public final class JournalInspection implements AutoCloseable
         }
         final Storage storage = new ReadOnlyDirectory(directory);
         final List<String> names = storage.list();
-        refuseWhatIsNoJournal(directory, names);
+        requireJournal(directory, names);
         final Identity identity = Identity.read(storage);
         return new JournalInspection(
             directory, new ReadOnlyDirectory(directory, writtenAhead(directory, identity.group())), identity);
     }
 
-    /** Returns the pieces that the next startup will write back into a named log's journal; none while it is open. */
+    /**
+     * Returns the bytes that the next startup will copy from the shared write-ahead file into a named log's journal;
+     * none while the journal is open.
+     */
     private static List<Piece> writtenAhead(final Path directory, final int group)
     {
         final Path logs = directory.resolve(LOGS_FROM_JOURNAL);
@@ -108,7 +112,7 @@ public final class JournalInspection implements AutoCloseable
 
     private void findSegments()
     {
-        StorageFault refused = null;
+        StorageFault lastFault = null;
         for (int i = 0; i < FIND_ATTEMPTS; i++)
         {
             // Read the mark first, so that the listing includes every segment up to the mark's durable position.
@@ -124,10 +128,10 @@ public final class JournalInspection implements AutoCloseable
             }
             catch (final StorageFault fault)
             {
-                refused = fault;
+                lastFault = fault;
             }
         }
-        throw refused;
+        throw lastFault;
     }
 
     public Incarnation incarnation()
@@ -189,7 +193,7 @@ public final class JournalInspection implements AutoCloseable
         return mark.durablePosition();
     }
 
-    /** Whether one of the two copies of the mark cannot be read, so that the other one is used. */
+    /** Whether one of the two copies of the mark cannot be read, so that the intact copy is used. */
     public boolean isMarkDamaged()
     {
         return mark.isOneCopyDamaged();
@@ -239,11 +243,12 @@ public final class JournalInspection implements AutoCloseable
     /** Returns false if the member has truncated records before they were read. */
     private boolean tryScan(final Observer observer)
     {
-        observer.isOvertaken = false;
+        observer.isTruncatedMeanwhile = false;
         try
         {
             final Recovery recovery = new Recovery(files, segments, identity, mark, isThisBoot).scan(observer);
-            if (observer.isOvertaken || recovery.verdicts.stream().anyMatch(found -> isTruncated(found.position())))
+            if (observer.isTruncatedMeanwhile || recovery.verdicts.stream().anyMatch(found ->
+                isTruncated(found.position())))
             {
                 return false;
             }
@@ -251,7 +256,7 @@ public final class JournalInspection implements AutoCloseable
             durablePosition = recovery.durablePosition();
             if (!observer.isStopped)
             {
-                judge(recovery);
+                collectDamages(recovery);
             }
             return true;
         }
@@ -266,18 +271,16 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    /**
-     * Returns whether the member has truncated a position. It updates its mark before it deletes or recycles a file.
-     */
+    /** Returns whether a position was truncated. The member updates the mark before it deletes or recycles a file. */
     private boolean isTruncated(final long position)
     {
         return position < readMark(storage).firstPosition();
     }
 
-    private void judge(final Recovery recovery)
+    private void collectDamages(final Recovery recovery)
     {
         damages.addAll(recovery.verdicts);
-        final long torn = recovery.firstByteBehindTail();
+        final long torn = recovery.firstByteAfterTail();
         if (torn >= 0 && damages.stream().allMatch(JournalDamage::isOfOneEntry))
         {
             final Segment segment = segments.at(torn);
@@ -327,7 +330,7 @@ public final class JournalInspection implements AutoCloseable
         segments.close();
     }
 
-    private static void refuseWhatIsNoJournal(final Path directory, final List<String> names)
+    private static void requireJournal(final Path directory, final List<String> names)
     {
         if (!names.contains(Identity.NAME) && !names.contains(Mark.NAME) &&
             names.stream().noneMatch(SegmentDescriptor::isName))
@@ -346,7 +349,7 @@ public final class JournalInspection implements AutoCloseable
 
     private static Mark readMark(final Storage storage)
     {
-        StorageFault refused = null;
+        StorageFault lastFault = null;
         for (int i = 0; i < MARK_READ_ATTEMPTS; i++)
         {
             try
@@ -360,10 +363,10 @@ public final class JournalInspection implements AutoCloseable
             }
             catch (final StorageFault fault)
             {
-                refused = fault;
+                lastFault = fault;
             }
         }
-        throw refused;
+        throw lastFault;
     }
 
     /** Forwards a scan's findings to the handler, without duplicates if the scan has to restart. */
@@ -373,7 +376,7 @@ public final class JournalInspection implements AutoCloseable
         private final InspectedRecord record = new InspectedRecord();
         /** The handler has already received everything before this position, perhaps from an earlier attempt. */
         private long nextPosition;
-        private boolean isOvertaken;
+        private boolean isTruncatedMeanwhile;
         private boolean isStopped;
 
         private Observer(final InspectionHandler handler)
@@ -382,27 +385,27 @@ public final class JournalInspection implements AutoCloseable
         }
 
         @Override
-        public boolean onRecord(final boolean hasItsBody, final Segment segment, final long position)
+        public boolean onRecord(final boolean isBodyIntact, final Segment segment, final long position)
         {
-            isOvertaken = !hasItsBody && isTruncated(position);
-            if (!isOvertaken && position >= nextPosition)
+            isTruncatedMeanwhile = !isBodyIntact && isTruncated(position);
+            if (!isTruncatedMeanwhile && position >= nextPosition)
             {
                 nextPosition = position + 1;
-                isStopped = !handler.onRecord(record.at(segment, position, hasItsBody));
+                isStopped = !handler.onRecord(record.at(segment, position, isBodyIntact));
             }
-            return !isStopped && !isOvertaken;
+            return !isStopped && !isTruncatedMeanwhile;
         }
 
         @Override
         public boolean onGap(final long position, final long limit)
         {
-            isOvertaken = isTruncated(position);
-            if (!isOvertaken && position >= nextPosition)
+            isTruncatedMeanwhile = isTruncated(position);
+            if (!isTruncatedMeanwhile && position >= nextPosition)
             {
                 nextPosition = limit;
                 isStopped = !handler.onGap(position, limit);
             }
-            return !isStopped && !isOvertaken;
+            return !isStopped && !isTruncatedMeanwhile;
         }
     }
 }

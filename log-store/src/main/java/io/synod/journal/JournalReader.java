@@ -27,7 +27,8 @@ public final class JournalReader implements AutoCloseable
 
     /**
      * Reads the entry of a slot that the writer knows to be decided. The body is not copied, and is valid until the
-     * next call. Returns false if the journal has no entry for the slot, or a damaged one, or if the slot is truncated.
+     * next call. Returns false if the journal has no entry for the slot, if the entry is damaged, or if the slot is
+     * truncated.
      */
     public boolean read(final long slot, final Entry into)
     {

@@ -3,20 +3,23 @@ package io.synod.journal;
 
 /**
  * Tracks where the next record goes, and rolls over to the next segment once that is ready. Until it is, the end of the
- * current segment is reserved for promises and marks, so that a member with a full disk can still vote.
+ * current segment is reserved for promises and marks (records that have only a ballot or a slot), so that a member with
+ * a full disk can still vote.
  */
 final class JournalTail
 {
-    /** Space for 27 promises and 9 snapshot marks. */
+    /** The reserve at the end of a segment: enough for 27 promise records and 9 snapshot records. */
     static final int RESERVE_LENGTH = 4096;
 
-    /** Promises leave a quarter of the reserve free, because a full log cannot be truncated without a snapshot mark. */
+    /**
+     * Promises leave a quarter of the reserve free, because a full log cannot be truncated without a snapshot record.
+     */
     private static final int SNAPSHOT_PART = 4;
 
     final Paddings paddings = new Paddings();
     private final SegmentView segments;
     private final Segments files;
-    private final RecordBuffer draft;
+    private final RecordBuffer recordBuffer;
     private final RecordEncoder encoder;
     private final Watermark tail;
     private final Watermark durable;
@@ -24,7 +27,10 @@ final class JournalTail
     private Segment segment;
     private long position;
 
-    /** Whether to close the segment at the first opportunity. {@code isShortNext} selects a short successor. */
+    /**
+     * Whether to close the segment at the first opportunity. If {@code isShortNext} is set, the writer then continues
+     * in a short file that grows on demand, the successor.
+     */
     private boolean isClosing;
     private boolean isShortNext;
     private long skippedBytes;
@@ -32,14 +38,14 @@ final class JournalTail
     JournalTail(
         final SegmentView segments,
         final Segments files,
-        final RecordBuffer draft,
+        final RecordBuffer recordBuffer,
         final RecordEncoder encoder,
         final Watermark tail,
         final Watermark durable)
     {
         this.segments = segments;
         this.files = files;
-        this.draft = draft;
+        this.recordBuffer = recordBuffer;
         this.encoder = encoder;
         this.tail = tail;
         this.durable = durable;
@@ -61,7 +67,10 @@ final class JournalTail
         return Math.min(RESERVE_LENGTH, segmentLength >> 3);
     }
 
-    /** Like {@link #makeRoomForEntry}, but never rolls over. The record must fit into an empty segment. */
+    /**
+     * Returns whether {@link #makeRoomForEntry} would find space, without rolling over. If the next segment is missing,
+     * this requests it. The record must fit into an empty segment.
+     */
     boolean prepareRoomForEntry(final int recordLength)
     {
         if (files.isGrownByWriter() || canClose())
@@ -152,12 +161,16 @@ final class JournalTail
         return position;
     }
 
-    /** Writes a record at the tail, with the draft's open body if its kind has one. Returns the new tail. */
+    /**
+     * Writes a record at the tail, with the open body of the record buffer if its kind has a body. Returns the new
+     * tail.
+     */
     long commit(final byte kind, final int length)
     {
         // Padding covers the rest of the segment, but only its header is written: the rest is zero already.
         final int written = kind == RecordDescriptor.PADDING ? RecordDescriptor.HEADER_LENGTH : length;
-        draft.end(segment, position, encoder.durable(durable.getAcquire()).complete(position, kind, length), written);
+        recordBuffer.end(segment, position, encoder.durable(durable.getAcquire()).complete(position, kind, length),
+            written);
         position += RecordDescriptor.alignedLength(length);
         // Do not publish a padding's range, which may extend beyond a short file and so must never be copied.
         if (kind != RecordDescriptor.PADDING)
@@ -216,7 +229,7 @@ final class JournalTail
         }
         if (canClose())
         {
-            // The next file has appeared just now, and may be short.
+            // The syncer has just added the next file, which may be a short successor.
             return tryClose() && makeRoom(recordLength, reserve);
         }
         if (recordLength <= left)
@@ -244,7 +257,7 @@ final class JournalTail
         }
         segment.endWriting();
         segment = next;
-        segments.moveOn(next.basePosition);
+        segments.onRollOver(next.basePosition);
         position = next.firstRecord();
         tail.setRelease(position);
     }

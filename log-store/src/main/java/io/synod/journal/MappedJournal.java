@@ -22,7 +22,8 @@ import io.synod.protocol.Verify;
 /**
  * A member's write-ahead log, stored in memory-mapped segment files ({@code docs/internals/journal.md}). One thread,
  * the writer, makes all {@link Journal} calls. Other threads read, each through its own {@link JournalReader}. The
- * {@link Syncer} thread syncs records to disk and preallocates segments.
+ * {@link Syncer} thread syncs records to disk and preallocates segments. A position is a byte offset in the sequence of
+ * segments.
  *
  * <pre>
  *    first record                    durablePosition        tailPosition
@@ -44,16 +45,16 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final SegmentView.Opener opener;
     private final Set<JournalReader> readers = ConcurrentHashMap.newKeySet();
     private final LongHashSet damagedBodies;
-    private final TruncationPoints cutPoints;
+    private final TruncationPoints truncationPoints;
     private final RecordEncoder encoder;
-    private final RecordBuffer draft;
+    private final RecordBuffer recordBuffer;
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry scratch = new Entry();
     private final JournalTail tail;
     private final Syncer syncer;
     private final boolean isSmall;
     private int batchLength = MIN_BATCH_LENGTH;
-    private long vouchablePosition;
+    private long acknowledgeablePosition;
     private boolean isClosed;
 
     MappedJournal(
@@ -70,22 +71,22 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final Durability durability = config.durability();
         this.opener = files.opener(directory.storage());
         this.damagedBodies = damagedBodies;
-        this.cutPoints = new TruncationPoints(files.segmentLength());
+        this.truncationPoints = new TruncationPoints(files.segmentLength());
         encoder = new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
         final Watermark durable = new Watermark();
         final Watermark tailMark = new Watermark();
         tailMark.setRelease(tailPosition);
         isSmall = directory.storage().isSmall();
         final boolean isHeaderLast = durability == Durability.WRITTEN;
-        draft = new RecordBuffer(isHeaderLast, isSmall);
-        tail = new JournalTail(segments, files, draft, encoder, tailMark, durable);
+        recordBuffer = new RecordBuffer(isHeaderLast, isSmall);
+        tail = new JournalTail(segments, files, recordBuffer, encoder, tailMark, durable);
         durable.setRelease(directory.mark().durablePosition());
-        vouchablePosition = tail.position();
-        final SegmentAllocator maker = new SegmentAllocator(
+        acknowledgeablePosition = tail.position();
+        final SegmentAllocator allocator = new SegmentAllocator(
             directory.storage(), files, new SegmentRemover(directory.storage(), files, directory.mark(), durability),
             directory.incarnation(), durability);
         final SegmentView syncersView = SegmentView.sharing(files, opener, 1);
-        syncer = new Syncer(files, syncersView, maker, slots, directory.mark(), tailMark, durable, durability);
+        syncer = new Syncer(files, syncersView, allocator, slots, directory.mark(), tailMark, durable, durability);
     }
 
     /**
@@ -114,7 +115,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return isSmall;
     }
 
-    /** A small journal limits a batch to a few times its recent entries, so that its file and draft stay short. */
+    /**
+     * A small journal limits a batch to a few times its recent entries, so that its file and its record buffer stay
+     * short.
+     */
     @Override
     public int batchLength(final int firstLength, final int maxLength)
     {
@@ -124,28 +128,28 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public int openBody(final int maxLength)
     {
-        draft.abandon();
+        recordBuffer.abandon();
         final int limit = JournalTail.maxBodyLength(tail.segment().length);
         Verify.that(maxLength <= limit, "a segment holds a batch: JournalConfig.checkHolds", maxLength, limit);
         if (!tail.makeRoomForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength)))
         {
             return NO_ROOM;
         }
-        return draft.open(maxLength);
+        return recordBuffer.open(maxLength);
     }
 
     @Override
     public MutableDirectBuffer bodyBuffer()
     {
-        return draft.buffer;
+        return recordBuffer.buffer;
     }
 
     @Override
     public long closeBody(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        markKind(entry);
-        Verify.that(draft.isOpenFor(entry.length()), "an open body is closed");
-        entry.body(draft.buffer, RecordDescriptor.HEADER_LENGTH, entry.length());
+        raiseFormatFor(entry);
+        Verify.that(recordBuffer.isOpenFor(entry.length()), "an open body is closed");
+        entry.body(recordBuffer.buffer, RecordDescriptor.HEADER_LENGTH, entry.length());
         entry.checksum(entryChecksum.compute(entry));
         final Segment segment = tail.segment();
         final int offset = segment.offset(tail.position()) + RecordDescriptor.HEADER_LENGTH;
@@ -164,17 +168,17 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
-        draft.abandon();
+        recordBuffer.abandon();
         if (!tail.makeRoomForEntry(RecordDescriptor.HEADER_LENGTH))
         {
             return FULL;
         }
-        final long held = slots.position(slot);
-        Verify.that(fill(slot, held, scratch), "a value that is accepted again is held", slot, ballot);
-        final Segment segment = segments.at(held);
+        final long position = slots.position(slot);
+        Verify.that(fill(slot, position, scratch), "a value that is accepted again is held", slot, ballot);
+        final Segment segment = segments.at(position);
         encoder.entry(scratch.ballot(ballot))
             .chain(chainFrom, recoveryEnd)
-            .body(RecordDescriptor.bodyPosition(segment.buffer, segment.offset(held)));
+            .body(RecordDescriptor.bodyPosition(segment.buffer, segment.offset(position)));
         return commit(RecordDescriptor.RE_ACCEPT, RecordDescriptor.HEADER_LENGTH);
     }
 
@@ -187,7 +191,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public long appendPromise(final long ballot)
     {
-        draft.abandon();
+        recordBuffer.abandon();
         if (!tail.makeRoomForPromise(RecordDescriptor.HEADER_LENGTH))
         {
             return FULL;
@@ -211,7 +215,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         }
         encoder.state(state, slots.lastSlot()).body(tail.position());
         final long end = commit(RecordDescriptor.DECIDED_MARK, RecordDescriptor.HEADER_LENGTH);
-        cutPoints.add(end - RecordDescriptor.HEADER_LENGTH, end, slots.lastSlot(), state.timeNs());
+        truncationPoints.add(end - RecordDescriptor.HEADER_LENGTH, end, slots.lastSlot(), state.timeNs());
         return end;
     }
 
@@ -219,7 +223,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public boolean isStateDue()
     {
         final long basePosition = tail.segment().basePosition;
-        return basePosition > files.firstPosition() && cutPoints.isMissingAt(basePosition) || tail.canClose();
+        return basePosition > files.firstPosition() && truncationPoints.isMissingAt(basePosition) || tail.canClose();
     }
 
     @Override
@@ -238,19 +242,19 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Appends a record with the body of an entry. */
     private long append(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        markKind(entry);
-        draft.abandon();
+        raiseFormatFor(entry);
+        recordBuffer.abandon();
         final int length = RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + entry.length());
         if (!tail.makeRoomForEntry(length))
         {
             return FULL;
         }
-        final int offset = draft.open(entry.length());
-        draft.buffer.putBytes(offset, entry.buffer(), entry.offset(), entry.length());
+        final int offset = recordBuffer.open(entry.length());
+        recordBuffer.buffer.putBytes(offset, entry.buffer(), entry.offset(), entry.length());
         return commitEntry(kind, chainFrom, recoveryEnd, entry);
     }
 
-    private void markKind(final Entry entry)
+    private void raiseFormatFor(final Entry entry)
     {
         if (entry.kind() == EntryKind.RESTORED)
         {
@@ -275,7 +279,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
 
     private boolean makeRoomForMark()
     {
-        draft.abandon();
+        recordBuffer.abandon();
         return tail.makeRoomForMark(RecordDescriptor.HEADER_LENGTH);
     }
 
@@ -304,20 +308,20 @@ public final class MappedJournal extends IndexedRecords implements Journal
         {
             return false;
         }
-        final int point = cutPoints.find(throughSlot, neededPosition, durablePosition());
-        dropThrough(cutPoints.lastSlot(point));
-        tail.paddings.removeBefore(cutPoints.basePosition(point));
-        segments.truncate(cutPoints.basePosition(point));
-        files.truncate(cutPoints.basePosition(point));
-        cutPoints.removeBefore(point);
+        final int point = truncationPoints.find(throughSlot, neededPosition, durablePosition());
+        dropThrough(truncationPoints.lastSlot(point));
+        tail.paddings.removeBefore(truncationPoints.basePosition(point));
+        segments.truncate(truncationPoints.basePosition(point));
+        files.truncate(truncationPoints.basePosition(point));
+        truncationPoints.removeBefore(point);
         return true;
     }
 
     /** Whether {@link #truncate} would remove anything, that is, whether a whole file is old enough. */
     public boolean isTruncatable(final long throughSlot, final long neededPosition)
     {
-        final int point = cutPoints.find(throughSlot, neededPosition, durablePosition());
-        return point >= 0 && cutPoints.basePosition(point) > files.neededFrom();
+        final int point = truncationPoints.find(throughSlot, neededPosition, durablePosition());
+        return point >= 0 && truncationPoints.basePosition(point) > files.neededFrom();
     }
 
     /** Like {@link #firstPosition}, but skips truncated files that have not been removed yet. */
@@ -334,8 +338,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
 
     /**
      * Closes the active segment early if it contains records of truncated slots. The writer moves on once the next file
-     * is ready, and {@link #isStateDue} then asks for that file's first record. In a small journal the new file is
-     * short.
+     * is ready, and {@link #isStateDue} then requests a record of the acceptor's state, at which the journal can be
+     * truncated. In a small journal the new file is short.
      */
     public void closeFileWithDroppedRecords()
     {
@@ -345,7 +349,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
         }
     }
 
-    /** Has the syncer delete all copies of truncated records: in files for recycling, and in the write-ahead file. */
+    /**
+     * Asks the syncer to delete all copies of truncated records: in files for recycling, and in the write-ahead file.
+     */
     public void eraseTruncated()
     {
         files.erase(firstPositionKept());
@@ -358,8 +364,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Returns the position from which the records total this many bytes, excluding padding. The result is negative if
-     * the journal is shorter.
+     * Returns the position at which the last {@code bytes} bytes of records begin, not counting padding. The result is
+     * negative if the journal is shorter.
      */
     public long positionKeeping(final long bytes)
     {
@@ -390,15 +396,18 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return files.segmentLength();
     }
 
-    /** Returns a position that precedes all records since a replicated time, or 0 if none is known. */
+    /**
+     * Returns a position that precedes all records since a replicated time (the timestamp of entries), or 0 if none is
+     * known.
+     */
     public long positionFrom(final long timeNs)
     {
-        return cutPoints.positionFrom(timeNs);
+        return truncationPoints.positionFrom(timeNs);
     }
 
     // Reading.
 
-    /** Whether the body of the record staged for a slot is damaged. */
+    /** Whether the body of a slot's {@linkplain IndexedRecords staged} record is damaged. */
     public boolean isStagedFaulty(final long slot)
     {
         return (staged.get(slot) & SlotIndex.FAULTY) != 0;
@@ -423,10 +432,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /** Like {@link #newReader()}, for a thread that alternates between this many read positions without remapping. */
-    public JournalReader newReader(final int places)
+    public JournalReader newReader(final int readPositions)
     {
         final JournalReader reader = new JournalReader(
-            new SegmentView(files, opener, SEGMENTS_PER_READ_POSITION * places), slots, readers::remove);
+            new SegmentView(files, opener, SEGMENTS_PER_READ_POSITION * readPositions), slots, readers::remove);
         readers.add(reader);
         return reader;
     }
@@ -434,8 +443,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Returns the position up to which the member may acknowledge records. Never decreases. Writer thread only. */
     public long durablePosition()
     {
-        vouchablePosition = Math.max(vouchablePosition, syncer.vouchablePosition(tail.position()));
-        return vouchablePosition;
+        acknowledgeablePosition = Math.max(acknowledgeablePosition, syncer.acknowledgeablePosition(tail.position()));
+        return acknowledgeablePosition;
     }
 
     /** Returns the syncer that makes this journal durable. The caller must run it on a separate thread. */
@@ -475,7 +484,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public void replay(final RecordHandler handler)
     {
         final boolean isTruncated = files.firstPosition() > directory.identity().startPosition();
-        new Replayer(this, cutPoints, damagedBodies, isTruncated, handler).run(tail.position());
+        new Replayer(this, truncationPoints, damagedBodies, isTruncated, handler).run(tail.position());
     }
 
     /** Syncs everything and closes the journal. The syncer and reader threads must have stopped. */
@@ -498,14 +507,15 @@ public final class MappedJournal extends IndexedRecords implements Journal
     {
         try
         {
-            draft.abandon();
+            recordBuffer.abandon();
             directory.end(syncer, tail.position());
         }
         finally
         {
-            // Release the directory even after a failed fsync. The mark then records no clean shutdown.
+            // Release the directory even after a failed fsync. The mark file then records no clean shutdown.
             CloseHelper.closeAll(
-                draft, syncer::close, () -> CloseHelper.closeAll(readers), slots, segments, files, directory::close);
+                recordBuffer, syncer::close, () -> CloseHelper.closeAll(readers), slots, segments, files,
+                directory::close);
         }
     }
 }

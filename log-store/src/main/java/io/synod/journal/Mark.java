@@ -11,7 +11,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The {@code mark} file, which records what the next startup must know about the current life of the journal. A life is
- * one run, from opening until close or crash. The file has two copies, which are written alternately, so that one
+ * one run, from opening until close or crash. The file has two copies, which are written alternately, so that one copy
  * survives a crash during a write. The intact copy with the greater counter is valid.
  *
  * <pre>
@@ -22,12 +22,14 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * The format is 2 once segments were removed or a peer's snapshot was installed, so that releases that cannot read such
  * a journal reject it. Format 2 adds the position of the first segment before {@code crc}. The format is 3, with the
- * same fields, once the journal holds the entry that follows a backup, and 4 once it has had a producer.
+ * same fields, once the journal contains the entry that announces a restore from a backup, and 4 once it contains an
+ * entry that opens a producer (a named series of sessions).
  * <p>
  * The durable position is stored after each fsync of the journal, but that store is not synced itself. After a crash
  * the position may therefore be too low, but never too high.
  * <p>
- * The syncer's methods are synchronized only because of {@link #onProducer}, so the lock is almost never contended.
+ * The methods that the syncer calls are synchronized only because the writer thread calls {@link #onProducer}, so the
+ * lock is almost never contended.
  */
 final class Mark implements AutoCloseable
 {
@@ -45,7 +47,8 @@ final class Mark implements AutoCloseable
     private static final int FIRST_POSITION_OFFSET = 48;
     private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
 
-    // Values of the state field.
+    // Values of the state field. While CUTTING, startup zeroes the area after the tail; while FORCING, startup or
+    // shutdown syncs the whole journal.
     private static final int RUNNING = 0;
     private static final int CLOSED = 1;
     private static final int CUTTING = 2;
@@ -61,7 +64,7 @@ final class Mark implements AutoCloseable
     private long firstPosition;
     /** Whether the journal was never truncated and has no installed snapshot. The writer thread may set it. */
     private volatile boolean isWhole = true;
-    /** Whether the journal holds the entry that follows a backup. Set by the writer thread. */
+    /** Whether the journal contains the entry that announces a restore. Set by the writer thread. */
     private volatile boolean isRestored;
     private boolean hasProducers;
     private long durablePosition;
@@ -157,7 +160,7 @@ final class Mark implements AutoCloseable
         return level == Durability.WRITTEN && !isClean() && isThisBoot;
     }
 
-    /** Whether one copy is damaged, so that the other one is used. */
+    /** Whether one copy is damaged, so that only the intact copy is used. */
     boolean isOneCopyDamaged()
     {
         return isOneCopyDamaged;
@@ -183,7 +186,7 @@ final class Mark implements AutoCloseable
         store();
     }
 
-    /** Begins a new life. Both copies are written, so that losing one cannot make the old life valid again. */
+    /** Begins a new life. Both copies are written, so that losing one copy cannot make the old life valid again. */
     void begin(final long newDurablePosition, final long newBootId, final Durability newLevel)
     {
         life++;
@@ -201,7 +204,7 @@ final class Mark implements AutoCloseable
         isWhole = false;
     }
 
-    /** Raises the format before the entry that follows a backup is appended, whose kind older releases do not know. */
+    /** Raises the format before the entry that announces a restore is appended. Older releases do not know its kind. */
     void onRestored()
     {
         isRestored = true;
@@ -261,18 +264,18 @@ final class Mark implements AutoCloseable
     {
         final UnsafeBuffer buffer = file.buffer();
         SmallFile.checkLength(NAME, buffer, MAGIC, FORMAT_VERSION, 2 * COPY_LENGTH);
-        // A newer release may have written only one copy so far, which makes the other one obsolete.
+        // A newer release may have written only one copy so far, and our format in the other copy is then obsolete.
         SmallFile.refuseNewer(NAME, buffer, COPY_LENGTH, MAGIC, FORMAT_VERSION);
         int copies = 0;
         for (int offset = 0; offset < 2 * COPY_LENGTH; offset += COPY_LENGTH)
         {
-            final UnsafeBuffer one = new UnsafeBuffer(buffer, offset, COPY_LENGTH);
-            if (SmallFile.isWhole(one, MAGIC, checksumOffset(one)))
+            final UnsafeBuffer source = new UnsafeBuffer(buffer, offset, COPY_LENGTH);
+            if (SmallFile.isIntact(source, MAGIC, checksumOffset(source)))
             {
                 copies++;
-                if (copies == 1 || one.getLong(16, LITTLE_ENDIAN) > counter)
+                if (copies == 1 || source.getLong(16, LITTLE_ENDIAN) > counter)
                 {
-                    readCopy(one);
+                    readCopy(source);
                 }
             }
         }
@@ -285,23 +288,23 @@ final class Mark implements AutoCloseable
         }
     }
 
-    private void readCopy(final UnsafeBuffer one)
+    private void readCopy(final UnsafeBuffer source)
     {
-        life = one.getInt(12, LITTLE_ENDIAN);
-        counter = one.getLong(16, LITTLE_ENDIAN);
-        durablePosition = one.getLong(24, LITTLE_ENDIAN);
-        bootId = one.getLong(32, LITTLE_ENDIAN);
-        state = one.getInt(40, LITTLE_ENDIAN);
-        level = one.getInt(44, LITTLE_ENDIAN) == 0 ? Durability.FLUSHED : Durability.WRITTEN;
-        isWhole = checksumOffset(one) == CHECKSUM_OFFSET;
-        isRestored = SmallFile.formatVersion(one) == RESTORED_FORMAT;
-        hasProducers = SmallFile.formatVersion(one) == FORMAT_VERSION;
-        firstPosition = isWhole ? 0 : one.getLong(FIRST_POSITION_OFFSET, LITTLE_ENDIAN);
+        life = source.getInt(12, LITTLE_ENDIAN);
+        counter = source.getLong(16, LITTLE_ENDIAN);
+        durablePosition = source.getLong(24, LITTLE_ENDIAN);
+        bootId = source.getLong(32, LITTLE_ENDIAN);
+        state = source.getInt(40, LITTLE_ENDIAN);
+        level = source.getInt(44, LITTLE_ENDIAN) == 0 ? Durability.FLUSHED : Durability.WRITTEN;
+        isWhole = checksumOffset(source) == CHECKSUM_OFFSET;
+        isRestored = SmallFile.formatVersion(source) == RESTORED_FORMAT;
+        hasProducers = SmallFile.formatVersion(source) == FORMAT_VERSION;
+        firstPosition = isWhole ? 0 : source.getLong(FIRST_POSITION_OFFSET, LITTLE_ENDIAN);
     }
 
-    private static int checksumOffset(final UnsafeBuffer one)
+    private static int checksumOffset(final UnsafeBuffer source)
     {
-        return SmallFile.formatVersion(one) == WHOLE_FORMAT ? CHECKSUM_OFFSET : TRUNCATED_CHECKSUM_OFFSET;
+        return SmallFile.formatVersion(source) == WHOLE_FORMAT ? CHECKSUM_OFFSET : TRUNCATED_CHECKSUM_OFFSET;
     }
 
     private void store()

@@ -18,7 +18,7 @@ final class Paddings
         fields.addLong(length);
     }
 
-    /** Returns the position from which the records total this many bytes; negative if the journal is shorter. */
+    /** Returns where the last {@code bytes} bytes of records begin; negative if the journal is shorter. */
     long positionKeeping(final long bytes, final long tailPosition)
     {
         long position = tailPosition - Math.min(bytes, tailPosition + 1);

@@ -57,7 +57,7 @@ record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements St
     }
 
     @Override
-    public boolean hasRoomFor(final long length)
+    public boolean hasSpaceFor(final long length)
     {
         throw readOnly();
     }

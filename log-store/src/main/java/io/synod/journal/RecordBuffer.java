@@ -21,7 +21,7 @@ final class RecordBuffer implements AutoCloseable
     private final boolean isHeaderLast;
     private final boolean isPooled;
 
-    /** Null between the records of a pooled draft. */
+    /** If the buffer is pooled, this is null between records. */
     private ByteBuffer bytes;
     private int bodyLength = NOT_OPEN;
 

@@ -25,8 +25,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * <ul>
  * <li>{@code length} covers the header and the body, but not the trailing zeros.
- * <li>{@code life} counts the member's startups.
+ * <li>{@code life} is the number of the member's startup during which the record was written.
  * <li>{@code knd} is the record's kind, and {@code ek} the entry's.
+ * <li>{@code chainFrom} is the first slot of the chain: the run of consecutive slots accepted at this ballot.
+ * <li>{@code recoveryEnd} is the last slot that the ballot's leader proposed again after its election.
  * <li>{@code bodyPosition} is the position of the record with the entry's body: this record, or an earlier one for a
  *     re-accept.
  * <li>{@code durablePosition} is how far the writer knew the journal to be durable when it wrote the record. Damage
@@ -53,10 +55,10 @@ public final class RecordDescriptor
     public static final byte PROMISE = 4;
 
     /**
-     * The member holds the decided entries of all slots up to this one. If {@code chainFrom} is not 0, the record also
-     * carries the acceptor's state, so that the journal can start here. In that case {@code ballot} is the highest
-     * promise; {@code originBallot}, {@code chainFrom} and {@code recoveryEnd} are the chain's ballot, first slot and
-     * last slot; {@code firstSequence} is the journal's last slot; and {@code timeNs} is replicated time.
+     * The member has the decided entries of all slots up to this one. If {@code chainFrom} is not 0, the record also
+     * carries the acceptor's state, so that a truncated journal can start here. In that case {@code ballot} is the
+     * highest promise; {@code originBallot}, {@code chainFrom} and {@code recoveryEnd} are the chain's ballot, first
+     * slot and last slot; {@code firstSequence} is the journal's last slot; and {@code timeNs} is replicated time.
      */
     public static final byte DECIDED_MARK = 5;
 

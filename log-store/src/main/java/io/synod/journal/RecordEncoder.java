@@ -8,7 +8,7 @@ import io.synod.protocol.Entry;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-/** Encodes the headers of records. Not thread-safe. */
+/** Encodes the headers of records ({@link RecordDescriptor}). A mark is a record without an entry. Not thread-safe. */
 final class RecordEncoder
 {
     private final UnsafeBuffer header = new UnsafeBuffer(new byte[RecordDescriptor.HEADER_LENGTH]);

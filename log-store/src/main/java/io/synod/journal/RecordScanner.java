@@ -10,7 +10,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Iterates over a journal's records in files that may be damaged. A header is valid only if its checksum, which covers
- * the incarnation and the position, matches, and if its life is not lower than the previous record's.
+ * the incarnation and the position, matches, and if its life (the number of the startup that wrote it) is not lower
+ * than the previous record's.
  */
 final class RecordScanner
 {
@@ -68,7 +69,7 @@ final class RecordScanner
         {
             return Found.NOTHING;
         }
-        return hasItsBody() ? Found.RECORD : Found.DAMAGED_BODY;
+        return isBodyIntact() ? Found.RECORD : Found.DAMAGED_BODY;
     }
 
     /** Advances to the end of the current record. */
@@ -104,13 +105,13 @@ final class RecordScanner
     boolean returnTo(final long at)
     {
         final Segment in = segments.at(at);
-        final boolean isThere = isHeader(in, at);
-        if (isThere)
+        final boolean isValid = isHeader(in, at);
+        if (isValid)
         {
             basePosition = in.basePosition;
             position = at;
         }
-        return isThere;
+        return isValid;
     }
 
     long position()
@@ -166,7 +167,7 @@ final class RecordScanner
             headerChecksum.matches(buffer, offset);
     }
 
-    private boolean hasItsBody()
+    private boolean isBodyIntact()
     {
         final byte kind = RecordDescriptor.kind(buffer(), offset());
         if (!RecordDescriptor.hasBody(kind))

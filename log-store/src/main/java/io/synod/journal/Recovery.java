@@ -30,7 +30,7 @@ final class Recovery
     interface Observer
     {
         /** Called for each record. Returning false ends the scan, with the tail after this record. */
-        default boolean onRecord(final boolean hasItsBody, final Segment segment, final long position)
+        default boolean onRecord(final boolean isBodyIntact, final Segment segment, final long position)
         {
             return true;
         }
@@ -63,6 +63,8 @@ final class Recovery
 
     /** For each slot with a damaged entry, the position of a later intact copy, or 0 if there is none. */
     private final Long2LongHashMap replacedAt = new Long2LongHashMap(-1);
+
+    /** See {@link Mark#isMemoryKept}. */
     private final boolean isMemoryKept;
     private long durablePosition;
     private long lastGoodEnd;
@@ -128,13 +130,13 @@ final class Recovery
         tailPosition = files.nextRecordPosition(lastGoodEnd);
         if (isWanted)
         {
-            judge();
+            classifyDamages();
         }
         return this;
     }
 
     /** Position of the first byte after the tail that is not zero; {@code -1} if there is none. */
-    long firstByteBehindTail()
+    long firstByteAfterTail()
     {
         for (Segment segment = segmentOf(tailPosition); segment != null; segment = segments.after(segment))
         {
@@ -164,17 +166,17 @@ final class Recovery
     }
 
     /**
-     * Zeroes and syncs everything after the tail, so that a later startup finds no stale records there. Pass
-     * {@code isAgain} if existing zeros may be only in the page cache, as after a failed attempt; they are then
+     * Zeroes and syncs everything after the tail, so that a later startup finds no stale records there. Set {@code
+     * isRewriteNeeded} if existing zeros may be only in the page cache, as after a failed attempt; they are then
      * rewritten too.
      */
-    void cutTail(final boolean isAgain)
+    void cutTail(final boolean isRewriteNeeded)
     {
         for (Segment segment = segmentOf(tailPosition); segment != null; segment = segments.after(segment))
         {
             final long from = Math.max(tailPosition, segment.firstRecord());
             final int offset = segment.offset(from);
-            if (isAgain || !isZero(segment.buffer, offset, segment.length))
+            if (isRewriteNeeded || !isZero(segment.buffer, offset, segment.length))
             {
                 segment.buffer.setMemory(offset, segment.length - offset, (byte)0);
                 segment.rewrite(from, segment.limit());
@@ -217,14 +219,14 @@ final class Recovery
         return scanner.returnTo(position);
     }
 
-    private void judge()
+    private void classifyDamages()
     {
         for (final Damage damage : damages)
         {
-            final boolean isBehindDurable = damage.position() >= durablePosition;
+            final boolean isAfterDurable = damage.position() >= durablePosition;
             final boolean isLast = damage.position() >= lastGoodEnd;
             final boolean isTorn = isMemoryKept ? isLast && damage.isHeader() : isLast || damage.isUnwritten();
-            if (isBehindDurable && isTorn)
+            if (isAfterDurable && isTorn)
             {
                 tailPosition = damage.position();
                 verdicts.add(verdict(JournalDamage.Kind.TORN_TAIL, damage.position(), lastGoodEnd,

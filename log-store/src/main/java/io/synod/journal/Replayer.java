@@ -9,13 +9,14 @@ import io.synod.port.AcceptorState;
 import io.synod.port.RecordHandler;
 
 /**
- * Replays a journal's records into the protocol core at startup. In a truncated journal it starts at the first mark
- * with acceptor state, because the records before that mark belong to truncated slots.
+ * Replays a journal's records into the protocol core at startup. In a truncated journal it starts at the first record
+ * that carries the acceptor's state (see {@link RecordDescriptor#DECIDED_MARK}), because the records before it belong
+ * to truncated slots.
  */
 final class Replayer
 {
     private final IndexedRecords records;
-    private final TruncationPoints cutPoints;
+    private final TruncationPoints truncationPoints;
     private final LongHashSet damagedBodies;
     private final RecordHandler handler;
     private final AcceptorState state = new AcceptorState();
@@ -24,13 +25,13 @@ final class Replayer
     /** Creates a single-use replayer. {@code damagedBodies} has the positions of records whose bodies are damaged. */
     Replayer(
         final IndexedRecords records,
-        final TruncationPoints cutPoints,
+        final TruncationPoints truncationPoints,
         final LongHashSet damagedBodies,
         final boolean isTruncated,
         final RecordHandler handler)
     {
         this.records = records;
-        this.cutPoints = cutPoints;
+        this.truncationPoints = truncationPoints;
         this.damagedBodies = damagedBodies;
         this.isBegun = !isTruncated;
         this.handler = handler;
@@ -38,7 +39,7 @@ final class Replayer
 
     /**
      * Replays the records before {@code tailPosition} in the order in which they were appended. Rejects a journal that
-     * lacks its first files and has no mark with acceptor state to start from.
+     * lacks its first files and has no record of the acceptor's state to start from.
      */
     void run(final long tailPosition)
     {
@@ -98,7 +99,7 @@ final class Replayer
         }
         if (isState)
         {
-            cutPoints.add(position, position + RecordDescriptor.HEADER_LENGTH,
+            truncationPoints.add(position, position + RecordDescriptor.HEADER_LENGTH,
                 RecordDescriptor.firstSequence(buffer, offset), RecordDescriptor.timeNs(buffer, offset));
         }
     }

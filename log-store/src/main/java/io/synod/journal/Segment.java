@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** One mapped file of the journal. Its first byte has the position {@code basePosition}. */
+/** One mapped file of the journal. Its first byte has the position {@code basePosition}. "Force" means fsync. */
 final class Segment implements AutoCloseable
 {
     final String name;

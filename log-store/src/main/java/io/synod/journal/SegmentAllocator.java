@@ -30,7 +30,7 @@ final class SegmentAllocator implements AutoCloseable
     /** How much faster than the writer a file is filled. */
     private static final int MAX_SPEED_RATIO = 2;
 
-    /** The next segment is late if less than a quarter of the last one is left for the writer. */
+    /** The next segment is late if it is not ready when the writer reaches the last quarter of the last segment. */
     private static final int LATE_PART = 4;
 
     private static final long RETRY_NS = 100_000_000L;
@@ -47,18 +47,20 @@ final class SegmentAllocator implements AutoCloseable
     private final Incarnation incarnation;
     private final int segmentLength;
     private final boolean isForced;
-    private Storage.NewFile making;
+    private Storage.NewFile unfinished;
     private long filled;
-    private boolean isResting;
-    private boolean isWhole;
+    private boolean isPaused;
+    private boolean isAwaitingRename;
     private long retryNs = Long.MIN_VALUE;
     private volatile boolean isOutOfRoom;
-    private volatile long leftBytes;
+    private volatile long bytesToLeaveFree;
     private long attempts;
-    private int waits = 1;
+    private int retryFactor = 1;
+
+    /** The lookahead, in segments. */
     private int ahead;
     private boolean isLate;
-    private boolean isRefused;
+    private boolean wasDiskFull;
     private boolean isRecycling;
     private long successorRetryNs = Long.MIN_VALUE;
     private int erasures;
@@ -98,7 +100,7 @@ final class SegmentAllocator implements AutoCloseable
         {
             return removed;
         }
-        return removed + (makeSuccessor(nowNs) ? 1 : make(tailPosition, nowNs));
+        return removed + (makeSuccessor(nowNs) ? 1 : preallocate(tailPosition, nowNs));
     }
 
     /**
@@ -111,7 +113,7 @@ final class SegmentAllocator implements AutoCloseable
         {
             return 0;
         }
-        if (isRecycling || making == null && !isWhole)
+        if (isRecycling || unfinished == null && !isAwaitingRename)
         {
             discardUnfinished();
         }
@@ -123,8 +125,8 @@ final class SegmentAllocator implements AutoCloseable
     private void discardUnfinished()
     {
         close();
-        making = null;
-        isWhole = false;
+        unfinished = null;
+        isAwaitingRename = false;
         isRecycling = false;
         if (storage.list().contains(SegmentDescriptor.NEW_NAME))
         {
@@ -139,7 +141,8 @@ final class SegmentAllocator implements AutoCloseable
     }
 
     /**
-     * Creates a requested successor. A sparse full-length file is filled first, as startup fills only the last file.
+     * Creates the short file that the writer has requested in order to close its segment early. A sparse full-length
+     * file must be filled before that, because startup fills only the last file.
      */
     private boolean makeSuccessor(final long nowNs)
     {
@@ -160,56 +163,59 @@ final class SegmentAllocator implements AutoCloseable
         return true;
     }
 
-    private int make(final long tailPosition, final long nowNs)
+    private int preallocate(final long tailPosition, final long nowNs)
     {
-        final long room = segments.nextBasePosition() - tailPosition;
-        final boolean isWanted = isWanted(room);
-        isLate |= room < segmentLength / LATE_PART;
+        final long bytesLeft = segments.nextBasePosition() - tailPosition;
+        final boolean isWanted = isWanted(bytesLeft);
+        isLate |= bytesLeft < segmentLength / LATE_PART;
         isOutOfRoom &= isWanted;
-        if (!isWanted || isOutOfRoom && nowNs < retryNs || skipStep(room))
+        if (!isWanted || isOutOfRoom && nowNs < retryNs || skipStep(bytesLeft))
         {
             return 0;
         }
         isOutOfRoom = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
-        isRefused |= isOutOfRoom;
+        wasDiskFull |= isOutOfRoom;
         // On a full disk, do not take space for files that are not needed yet.
         if (isOutOfRoom)
         {
             ahead = leastAhead();
         }
-        retryNs = nowNs + RETRY_NS * waits;
-        waits = 1;
+        retryNs = nowNs + RETRY_NS * retryFactor;
+        retryFactor = 1;
         return 1;
     }
 
     /**
-     * Returns whether to preallocate now. A small journal starts half a segment later and then fills the file without
-     * pausing, because a pause would keep a descriptor open.
+     * Returns whether to preallocate now. A {@linkplain Storage#isSmall small} journal starts half a segment later and
+     * then fills the file without pausing, because a pause would keep a descriptor open.
      */
-    private boolean isWanted(final long room)
+    private boolean isWanted(final long bytesLeft)
     {
         if (!first.isFilled())
         {
             return !segments.isGrownByWriter();
         }
-        return room <= (long)ahead * segmentLength - (storage.isSmall() ? segmentLength / 2 : 0);
+        return bytesLeft <= (long)ahead * segmentLength - (storage.isSmall() ? segmentLength / 2 : 0);
     }
 
-    /** Returns whether to pause. A pause lasts for a whole step, because waking up for each piece costs too much. */
-    private boolean skipStep(final long room)
+    /**
+     * Returns whether to pause filling, to stay within {@link #MAX_SPEED_RATIO}. A pause lasts until the writer has
+     * caught up by a whole step, because waking up for each write of zeros costs too much.
+     */
+    private boolean skipStep(final long bytesLeft)
     {
-        final long lead = filled - MAX_SPEED_RATIO * ((long)ahead * segmentLength - room);
-        isResting = lead > (isResting ? 0 : STEP_LENGTH);
-        final boolean isUnfinished = making != null && filled < segmentLength;
+        final long lead = filled - MAX_SPEED_RATIO * ((long)ahead * segmentLength - bytesLeft);
+        isPaused = lead > (isPaused ? 0 : STEP_LENGTH);
+        final boolean isUnfinished = unfinished != null && filled < segmentLength;
         // A long entry may need the next segment even while the last one is nearly empty.
-        final boolean isNeeded = room < segmentLength / LATE_PART || segments.isNextMissed();
-        return isUnfinished && isResting && !isNeeded && !storage.isSmall();
+        final boolean isNeeded = bytesLeft < segmentLength / LATE_PART || segments.isNextMissed();
+        return isUnfinished && isPaused && !isNeeded && !storage.isSmall();
     }
 
     /** Sets how many bytes of the disk must remain free after a new segment is created. */
     void leave(final long bytes)
     {
-        leftBytes = bytes;
+        bytesToLeaveFree = bytes;
     }
 
     boolean isOutOfRoom()
@@ -226,24 +232,24 @@ final class SegmentAllocator implements AutoCloseable
     @Override
     public void close()
     {
-        if (making != null)
+        if (unfinished != null)
         {
-            making.abandon();
+            unfinished.abandon();
         }
     }
 
     /** Does one step of creating a segment. Returns false if the disk is full. */
     private boolean step()
     {
-        if (isWhole)
+        if (isAwaitingRename)
         {
             // The file is completely filled, but the last attempt to rename it failed.
             return add();
         }
-        if (making == null)
+        if (unfinished == null)
         {
-            making = newFile();
-            if (making == null)
+            unfinished = newFile();
+            if (unfinished == null)
             {
                 return false;
             }
@@ -251,10 +257,10 @@ final class SegmentAllocator implements AutoCloseable
             if (!isForced)
             {
                 filled = PIECE_LENGTH;
-                return backOffUnless(making.begin(header()));
+                return backOffUnless(unfinished.begin(header()));
             }
         }
-        if (!making.isFilled())
+        if (!unfinished.isFilled())
         {
             return fill();
         }
@@ -274,7 +280,7 @@ final class SegmentAllocator implements AutoCloseable
         {
             return storage.reuse(SegmentDescriptor.NEW_NAME, segmentLength, PIECE_LENGTH);
         }
-        return storage.hasRoomFor(segmentLength + leftBytes) ?
+        return storage.hasSpaceFor(segmentLength + bytesToLeaveFree) ?
             storage.create(SegmentDescriptor.NEW_NAME, segmentLength, PIECE_LENGTH) : null;
     }
 
@@ -282,7 +288,7 @@ final class SegmentAllocator implements AutoCloseable
     {
         final int length = isForced ? STEP_LENGTH : PIECE_LENGTH;
         filled += length;
-        return backOffUnless(making.fill(length));
+        return backOffUnless(unfinished.fill(length));
     }
 
     private boolean backOffUnless(final boolean hasRoom)
@@ -290,9 +296,9 @@ final class SegmentAllocator implements AutoCloseable
         if (!hasRoom)
         {
             // The disk seemed to have enough space, but other files have taken it.
-            making = null;
+            unfinished = null;
             attempts++;
-            waits = 1 + Math.floorMod(Hashing.hash(incarnation.digest() + attempts), RETRY_SPREAD);
+            retryFactor = 1 + Math.floorMod(Hashing.hash(incarnation.digest() + attempts), RETRY_SPREAD);
         }
         return hasRoom;
     }
@@ -301,11 +307,11 @@ final class SegmentAllocator implements AutoCloseable
     {
         if (isForced)
         {
-            making.write(0, header());
+            unfinished.write(0, header());
         }
-        making.finish();
-        making = null;
-        isWhole = true;
+        unfinished.finish();
+        unfinished = null;
+        isAwaitingRename = true;
         isRecycling = false;
     }
 
@@ -322,20 +328,20 @@ final class SegmentAllocator implements AutoCloseable
         {
             return false;
         }
-        isWhole = false;
+        isAwaitingRename = false;
         if (isForced)
         {
             // Sync the name before any record in the file is acknowledged, or a crash could lose the whole file.
             storage.forceDirectory();
         }
         segments.add(Segment.open(storage, name));
-        if (isLate && !isRefused)
+        if (isLate && !wasDiskFull)
         {
             // The segment was late because the disk was slow, not because it was full.
             ahead = Math.min(MAX_AHEAD, 2 * ahead);
         }
         isLate = false;
-        isRefused = false;
+        wasDiskFull = false;
         return true;
     }
 }

@@ -13,8 +13,8 @@ final class SegmentRemover
 {
     /**
      * The most files to keep for recycling. A snapshot can free many segments at once, which the journal then needs one
-     * by one. A short journal keeps half as many spares as it has segments, but at least one, because on a full disk
-     * other files might take the space that it frees.
+     * by one. A short journal keeps half as many spare files as it has segments. It keeps at least one, because on a
+     * full disk other files might take the freed space.
      */
     private static final int MAX_SPARE = 8;
 
@@ -40,13 +40,14 @@ final class SegmentRemover
         {
             return 0;
         }
-        // Update the mark first, or the next startup would reject the directory because its first files are missing.
+        // Update the mark file first, or the next startup would reject the directory because its first files are
+        // missing.
         mark.truncate(firstPosition, isForced);
         while (segments.firstPosition() < firstPosition)
         {
             final String name = SegmentDescriptor.nameOf(segments.firstPosition());
-            final boolean isWhole = segments.isWhole(segments.firstPosition());
-            if (segments.removeFirst() && isWhole &&
+            final boolean isFullLength = segments.isFullLength(segments.firstPosition());
+            if (segments.removeFirst() && isFullLength &&
                 spare.size() < Math.max(1, Math.min(MAX_SPARE, segments.count() / 2)))
             {
                 spare.add(name);

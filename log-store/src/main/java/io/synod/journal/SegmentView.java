@@ -21,7 +21,7 @@ final class SegmentView implements AutoCloseable
     private final int shift;
 
     /** The private mappings, with null in unused cells. */
-    private final Segment[] own;
+    private final Segment[] privateMappings;
 
     /** When each private mapping was last used, as a value of {@link #useCount}. */
     private final long[] uses;
@@ -40,7 +40,7 @@ final class SegmentView implements AutoCloseable
         this.segments = segments;
         this.opener = opener;
         this.shift = Integer.numberOfTrailingZeros(segments.segmentLength());
-        this.own = new Segment[capacity];
+        this.privateMappings = new Segment[capacity];
         this.uses = new long[capacity];
     }
 
@@ -80,14 +80,14 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * Called when the writer moves to another segment. The view keeps using as many older shared mappings as it may
-     * have private ones. A mapping that it stops using is released only by the next call, because it may contain the
-     * entry that is being appended.
+     * Called when the writer moves to another segment. The view keeps using the shared mappings of the last few
+     * segments, as many as its capacity. A mapping that it stops using is released only by the next call, because it
+     * may contain the entry that is being appended.
      */
-    void moveOn(final long basePosition)
+    void onRollOver(final long basePosition)
     {
         segments.keepFrom(sharedFrom);
-        shareFrom(Math.max(sharedFrom, basePosition - ((long)own.length << shift)));
+        shareFrom(Math.max(sharedFrom, basePosition - ((long)privateMappings.length << shift)));
     }
 
     /**
@@ -96,9 +96,9 @@ final class SegmentView implements AutoCloseable
      */
     private void releaseBefore(final long position)
     {
-        for (int i = 0; i < own.length; i++)
+        for (int i = 0; i < privateMappings.length; i++)
         {
-            if (own[i] != null && own[i].basePosition < position)
+            if (privateMappings[i] != null && privateMappings[i].basePosition < position)
             {
                 forgetLast();
                 release(i);
@@ -134,7 +134,7 @@ final class SegmentView implements AutoCloseable
         }
     }
 
-    /** Forces a range of positions, whether or not the operating system considers its pages clean. */
+    /** Rewrites and syncs a range of positions, whether or not the operating system considers its pages clean. */
     void forceAgain(final long from, final long limit)
     {
         long position = from;
@@ -162,7 +162,7 @@ final class SegmentView implements AutoCloseable
     public void close()
     {
         forgetLast();
-        for (int i = 0; i < own.length; i++)
+        for (int i = 0; i < privateMappings.length; i++)
         {
             release(i);
         }
@@ -188,12 +188,12 @@ final class SegmentView implements AutoCloseable
     private Segment ownAt(final long basePosition)
     {
         int oldest = 0;
-        for (int i = 0; i < own.length; i++)
+        for (int i = 0; i < privateMappings.length; i++)
         {
-            if (own[i] != null && own[i].basePosition == basePosition)
+            if (privateMappings[i] != null && privateMappings[i].basePosition == basePosition)
             {
                 uses[i] = ++useCount;
-                return own[i];
+                return privateMappings[i];
             }
             if (uses[i] < uses[oldest])
             {
@@ -208,7 +208,7 @@ final class SegmentView implements AutoCloseable
         }
         try
         {
-            own[oldest] = opener.open(SegmentDescriptor.nameOf(basePosition));
+            privateMappings[oldest] = opener.open(SegmentDescriptor.nameOf(basePosition));
         }
         catch (final StorageFault ex)
         {
@@ -221,19 +221,19 @@ final class SegmentView implements AutoCloseable
         }
         finally
         {
-            if (own[oldest] == null)
+            if (privateMappings[oldest] == null)
             {
                 segments.unmapped(basePosition);
             }
         }
         uses[oldest] = ++useCount;
-        return own[oldest];
+        return privateMappings[oldest];
     }
 
     private void release(final int i)
     {
-        final Segment released = own[i];
-        own[i] = null;
+        final Segment released = privateMappings[i];
+        privateMappings[i] = null;
         uses[i] = 0;
         if (released != null)
         {

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
- * Tracks a journal's contiguous sequence of files, and holds the mappings of the newest ones, which the writer and the
+ * Tracks a journal's contiguous sequence of files, and owns the mappings of the newest ones, which the writer and the
  * syncer share. A thread that reads an older segment maps it temporarily in its {@link SegmentView}. So the number of
  * mappings, which Linux limits to 65,530 per process, does not grow with the journal.
  *
@@ -40,13 +40,13 @@ final class Segments implements AutoCloseable
     /** The number of private mappings of each segment, by segment number. Guarded by this. */
     private final Map<Long, Integer> mappings = new HashMap<>();
 
-    /** Whether the writer needs the segment after the last one. */
+    /** Whether the writer is waiting for a new segment. */
     private volatile boolean isNextMissed;
 
-    /** The last file that was short when the writer began with it; null if there is none. */
+    /** The last file that was shorter than a segment when the writer moved to it; null if there is none. */
     private volatile GrowingSegment growing;
 
-    /** Whether the writer wants to close its segment early, and to continue in a short file. */
+    /** Whether the writer wants to close its segment early, and to continue in a short file, the successor. */
     private volatile boolean isSuccessorWanted;
 
     /** The short file that the syncer has offered, until the writer has moved to it; otherwise null. */
@@ -174,7 +174,7 @@ final class Segments implements AutoCloseable
     }
 
     /** Whether a truncated file has the full length that recycling needs. */
-    boolean isWhole(final long basePosition)
+    boolean isFullLength(final long basePosition)
     {
         return basePosition >= shortBefore;
     }
@@ -210,7 +210,7 @@ final class Segments implements AutoCloseable
         neededFrom.setRelease(position);
     }
 
-    /** Has the syncer delete what is left of the segments before a position, instead of recycling it. */
+    /** Asks the syncer to delete what is left of the segments before a position, instead of recycling it. */
     void erase(final long position)
     {
         // Otherwise the writer would release its last shared mapping of a truncated file only at the next rollover.
@@ -231,7 +231,10 @@ final class Segments implements AutoCloseable
         wakeSyncer();
     }
 
-    /** Moves the writer to the successor. The syncer neither fills nor adds files until the last store here. */
+    /**
+     * Moves the writer to the successor. The syncer neither fills nor adds files until this method clears {@link
+     * #successor}.
+     */
     void takeSuccessor()
     {
         successor.begin();

@@ -10,8 +10,8 @@ import org.agrona.CloseHelper;
 import io.synod.annotation.Internal;
 
 /**
- * Limits the file descriptors that small journals keep open for writing. When one more is opened, the oldest is
- * closed, and its owner opens it again at its next write. Thread-safe.
+ * Limits the file descriptors that {@linkplain Storage#isSmall small} journals keep open for writing. When one more is
+ * opened, the oldest is closed, and its owner opens it again at its next write. Thread-safe.
  */
 @Internal
 public final class SharedDescriptors

@@ -10,7 +10,7 @@ final class SharedSync
     final WriteAhead file;
     final Runnable onDurable;
 
-    /** The frame that is being built has this journal's records up to this position. */
+    /** The write-ahead frame that is being built contains this journal's records up to this position. */
     long stagedLimit;
 
     /** Whether the next checkpoint that begins will sync this journal. */

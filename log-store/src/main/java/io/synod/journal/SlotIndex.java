@@ -59,7 +59,7 @@ final class SlotIndex implements AutoCloseable
         }
     }
 
-    /** Truncates all slots up to one, and releases their pages. */
+    /** Truncates all slots up to and including this one, and releases their pages. */
     void dropThrough(final long slot)
     {
         if (slot < firstSlotKept)
@@ -190,7 +190,7 @@ final class SlotIndex implements AutoCloseable
         }
         else if (!page.isWritable())
         {
-            memory.bringBack(page);
+            memory.pageIn(page);
         }
         final int i = (int)slot & pageMask;
         if (i * Long.BYTES >= page.memory().capacity())

@@ -10,12 +10,12 @@ import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Stores the pages of a {@link SlotIndex}: those most recently created or changed in memory, and all others in a file.
- * So a member's memory use does not grow with its journal. The file is not part of the journal: it is rebuilt at each
- * startup, and never synced.
+ * Stores the pages of a {@link SlotIndex}: the most recently created or changed pages in memory, and all other pages in
+ * a file. So a member's memory use does not grow with its journal. The file is not part of the journal: it is rebuilt
+ * at each startup, and never synced.
  *
  * <pre>
- *    add, bringBack --&gt; in memory --&gt; being copied --&gt; in the file
+ *    add, pageIn -----&gt; in memory --&gt; being copied --&gt; in the file
  *                           ^               | changed meanwhile, or the disk is full
  *                           +---------------+
  * </pre>
@@ -26,7 +26,9 @@ final class SlotMemory implements AutoCloseable
 {
     static final String FILE_NAME = "index";
 
-    /** The pages kept in memory. Entries in flight, and late or resent ones, rarely span more. */
+    /**
+     * The number of pages kept in memory. Entries in flight, including late and resent entries, rarely span more pages.
+     */
     static final int MAX_PAGES = 4;
     private static final int SHORT_LENGTH = 512;
 
@@ -69,7 +71,7 @@ final class SlotMemory implements AutoCloseable
     /** The index's only page, while it is shorter than a full page; otherwise null. */
     private SlotPage shortPage;
     private boolean isReplaying;
-    private volatile Batch leaving = NOTHING;
+    private volatile Batch pagingOut = NOTHING;
 
     SlotMemory(final Storage storage, final int pageLength)
     {
@@ -101,11 +103,11 @@ final class SlotMemory implements AutoCloseable
     }
 
     /** Makes a page writable again after it was paged out, or while it is being copied. */
-    void bringBack(final SlotPage page)
+    void pageIn(final SlotPage page)
     {
         if (page.memory() != null)
         {
-            page.stay();
+            page.keepInMemory();
             return;
         }
         final int place = page.place();
@@ -144,13 +146,13 @@ final class SlotMemory implements AutoCloseable
     /** Copies one page to the file, on the syncer thread. Returns 0 if none is pending. */
     int work()
     {
-        return leaving.isDone() ? 0 : copyNext();
+        return pagingOut.isDone() ? 0 : copyNext();
     }
 
     /** Synchronized because both the writer and the syncer call this during replay. */
     private synchronized int copyNext()
     {
-        final Batch batch = leaving;
+        final Batch batch = pagingOut;
         if (batch.isDone())
         {
             return 0;
@@ -165,22 +167,22 @@ final class SlotMemory implements AutoCloseable
     {
         inMemory.add(page);
         final int surplus = inMemory.size() - MAX_PAGES;
-        if (surplus > 0 && leaving == NOTHING)
+        if (surplus > 0 && pagingOut == NOTHING)
         {
-            sendAway(surplus);
+            pageOut(surplus);
         }
     }
 
-    private void sendAway(final int count)
+    private void pageOut(final int count)
     {
         final Batch batch = new Batch(count);
         for (int i = 0; i < count; i++)
         {
             batch.pages[i] = inMemory.remove();
-            batch.pages[i].onLeaving();
+            batch.pages[i].onPagingOut();
             batch.places[i] = sparePlaces.isEmpty() ? placeCount++ : sparePlaces.popInt();
         }
-        leaving = batch;
+        pagingOut = batch;
         while (isReplaying && !batch.isDone())
         {
             copyNext();
@@ -188,14 +190,14 @@ final class SlotMemory implements AutoCloseable
     }
 
     /** Completes a finished batch, and releases the memory of the pages that are now in the file. */
-    private void settle()
+    private void completeBatch()
     {
-        final Batch batch = leaving;
+        final Batch batch = pagingOut;
         if (!batch.isDone())
         {
             return;
         }
-        leaving = NOTHING;
+        pagingOut = NOTHING;
         for (int i = 0; i < batch.pages.length; i++)
         {
             final SlotPage page = batch.pages[i];
@@ -213,7 +215,7 @@ final class SlotMemory implements AutoCloseable
             }
             else
             {
-                page.stay();
+                page.keepInMemory();
                 inMemory.add(page);
             }
         }
@@ -221,7 +223,7 @@ final class SlotMemory implements AutoCloseable
 
     private UnsafeBuffer takeMemory()
     {
-        settle();
+        completeBatch();
         // A reader that sees new data in the reused memory must also see that its previous page has moved.
         VarHandle.storeStoreFence();
         final UnsafeBuffer memory = spareMemory.poll();
@@ -230,7 +232,8 @@ final class SlotMemory implements AutoCloseable
 
     private void release(final UnsafeBuffer memory)
     {
-        // A long spell with a full disk leaves many buffers. The garbage collector frees them once readers are done.
+        // Pages pile up in memory while the disk is full. The garbage collector frees the excess buffers once readers
+        // are done.
         if (spareMemory.size() < MAX_PAGES && memory.capacity() == pageLength)
         {
             spareMemory.add(memory);

@@ -4,8 +4,8 @@ package io.synod.journal;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The cells of a range of consecutive slots in a {@link SlotIndex}, stored in memory or in a file ({@link SlotMemory}).
- * The writer thread changes the cells and publishes their location; any thread may read them.
+ * The record positions (cells) of a range of consecutive slots in a {@link SlotIndex}, stored in memory or in a file
+ * ({@link SlotMemory}). The writer thread changes the cells and publishes their location; any thread may read them.
  * <p>
  * Each cell stores the complement of its value, so a valid cell is never zero. A zero means that the disk lost a write.
  */
@@ -105,13 +105,13 @@ final class SlotPage
         onMemory(newMemory);
     }
 
-    void onLeaving()
+    void onPagingOut()
     {
         isWritable = false;
     }
 
     /** Keeps the cells in memory and writable, even if a copy to the file is in progress. */
-    void stay()
+    void keepInMemory()
     {
         isWritable = true;
     }

@@ -55,7 +55,7 @@ final class SmallFile
         final Storage.NewFile file = storage.create(newName, content.capacity(), content.capacity());
         try
         {
-            refuseNoRoom(storage, name, file.fill(content.capacity()));
+            requireSpace(storage, name, file.fill(content.capacity()));
             file.write(0, content);
             file.finish();
         }
@@ -63,11 +63,11 @@ final class SmallFile
         {
             CloseHelper.quietClose(file::abandon);
         }
-        refuseNoRoom(storage, name, storage.rename(newName, name));
+        requireSpace(storage, name, storage.rename(newName, name));
         storage.forceDirectory();
     }
 
-    static void refuseNoRoom(final Storage storage, final String name, final boolean hasRoom)
+    static void requireSpace(final Storage storage, final String name, final boolean hasRoom)
     {
         if (!hasRoom)
         {
@@ -89,7 +89,7 @@ final class SmallFile
                 name, "is not a journal file: it was overwritten or replaced.").asDamage();
         }
         refuseNewer(name, buffer, 0, magic, newestFormat);
-        if (!isWhole(buffer, magic, checksumOffset))
+        if (!isIntact(buffer, magic, checksumOffset))
         {
             throw new StorageFault(name, "is damaged: checksum mismatch. Replace the member.").asDamage();
         }
@@ -122,7 +122,7 @@ final class SmallFile
         }
     }
 
-    static boolean isWhole(final DirectBuffer buffer, final long magic, final int checksumOffset)
+    static boolean isIntact(final DirectBuffer buffer, final long magic, final int checksumOffset)
     {
         return buffer.getLong(0, LITTLE_ENDIAN) == magic &&
             checksum(buffer, 0, checksumOffset) == buffer.getInt(checksumOffset, LITTLE_ENDIAN);

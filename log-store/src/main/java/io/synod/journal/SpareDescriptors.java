@@ -15,12 +15,12 @@ import org.agrona.CloseHelper;
 
 /**
  * Opens journal files even when the rest of the process has exhausted its file descriptors. Otherwise the member would
- * have to stop, unable to sync a directory or map its next segment. This class holds a few descriptors in reserve, and
+ * have to stop, unable to sync a directory or map its next segment. This class keeps a few descriptors in reserve, and
  * releases them one at a time as needed.
  */
 final class SpareDescriptors
 {
-    /** More than all journals of a process open at once. */
+    /** The number of spare descriptors, which exceeds what all journals of a process open at the same time. */
     private static final int COUNT = 8;
 
     /** Opening this file uses a descriptor and no other resource. */

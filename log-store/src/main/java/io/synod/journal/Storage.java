@@ -9,9 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.annotation.Internal;
 
 /**
- * The file operations that a journal performs in its directory. Names are plain file names without a path. A failure
- * throws a {@link StorageFault}, except that {@link NewFile#fill}, {@link #fill} and {@link #rename} return false if
- * the disk is full.
+ * The file operations that a journal performs in its directory. Names are plain file names without a path, and "force"
+ * means fsync. A failure throws a {@link StorageFault}, except that {@link NewFile#fill}, {@link #fill} and {@link
+ * #rename} return false if the disk is full.
  */
 @Internal
 public interface Storage extends AutoCloseable
@@ -20,9 +20,10 @@ public interface Storage extends AutoCloseable
     List<String> list();
 
     /**
-     * Creates a file, replacing any with that name. It has no blocks yet, and appears in the directory with its first
-     * write. Zeros are written {@code pieceLength} bytes at a time, and the operating system may cache the file in
-     * units of that size. Small pieces make an fsync write less, and large ones make access to new pages cheaper.
+     * Creates a file, replacing any with that name. The file has no disk blocks yet, and appears in the directory with
+     * its first write. Zeros are written in pieces of {@code pieceLength} bytes, and the operating system may cache the
+     * file in units of that size. Small pieces make an fsync write less, and large pieces make access to new pages
+     * cheaper.
      */
     NewFile create(String name, int length, int pieceLength);
 
@@ -65,8 +66,8 @@ public interface Storage extends AutoCloseable
     boolean rename(String from, String to);
 
     /**
-     * Returns how many segments before the active one the writer may keep mapped, at least 1. As many again may be
-     * mapped for reading.
+     * Returns how many segments before the active one the writer may keep mapped, at least 1. The same number of older
+     * segments may be mapped for reading.
      */
     default int mappedSegments()
     {
@@ -74,12 +75,14 @@ public interface Storage extends AutoCloseable
     }
 
     /** Returns whether the disk has space for a file. This does not reserve the space. */
-    boolean hasRoomFor(long length);
+    boolean hasSpaceFor(long length);
 
-    /** Like {@link #hasRoomFor}, for a file that a truncation needs. It may release space reserved for that purpose. */
+    /**
+     * Like {@link #hasSpaceFor}, for a file that a truncation needs. It may release space reserved for that purpose.
+     */
     default boolean makeRoomToTruncate(final long length)
     {
-        return hasRoomFor(length);
+        return hasSpaceFor(length);
     }
 
     /** Describes the last failure for lack of space. Only for the thread that creates files. */
@@ -111,10 +114,11 @@ public interface Storage extends AutoCloseable
     interface NewFile
     {
         /**
-         * Sets the file's length and writes its first bytes before it has all its blocks. After this call,
-         * {@link #finish} does not sync; that is left to the user of the mapped file. A machine crash may then leave
-         * the file sparse. This suits files whose contents are not synced, because most of their zeros never have to
-         * reach the disk. The head must not be longer than a piece. Returns false as {@link #fill} does.
+         * Sets the file's length and writes its first bytes before it has all its blocks. After this call, {@link
+         * #finish} does not sync; that is left to the user of the mapped file. A machine crash may then leave the file
+         * sparse. This suits files whose contents are not synced, because most of their zeros never have to reach the
+         * disk. {@code head} must not be longer than the {@code pieceLength} of {@link Storage#create}. Returns false
+         * as {@link #fill} does.
          */
         boolean begin(UnsafeBuffer head);
 

@@ -11,7 +11,8 @@ import io.synod.annotation.Internal;
 /**
  * Syncs a journal to disk and preallocates its segments. Each fsync covers everything that was appended during the
  * previous one (group commit), so under load the fsyncs become larger rather than more frequent. It runs on a separate
- * thread, but an idle writer thread may also sync ({@link #tryForce}).
+ * thread, but an idle writer thread may also sync ({@link #tryForce}). "Force" means fsync, and "the mark" is the file
+ * {@link Mark}, which stores the durable position.
  */
 @Internal
 public final class Syncer
@@ -20,14 +21,14 @@ public final class Syncer
 
     private final Segments files;
     private final SegmentView segments;
-    private final SegmentAllocator maker;
+    private final SegmentAllocator allocator;
     private final SlotIndex index;
     private final Mark mark;
     private final Watermark tail;
     private final Watermark durable;
     private final Durability durability;
     /** A try-lock for the writer and syncer threads, which also makes the other fields visible to the next owner. */
-    private final AtomicBoolean isAtWork = new AtomicBoolean();
+    private final AtomicBoolean isBusy = new AtomicBoolean();
     private boolean isFailed;
     private boolean isClosed;
     private boolean isMarkDue;
@@ -46,7 +47,7 @@ public final class Syncer
     Syncer(
         final Segments files,
         final SegmentView segments,
-        final SegmentAllocator maker,
+        final SegmentAllocator allocator,
         final SlotIndex index,
         final Mark mark,
         final Watermark tail,
@@ -55,7 +56,7 @@ public final class Syncer
     {
         this.files = files;
         this.segments = segments;
-        this.maker = maker;
+        this.allocator = allocator;
         this.index = index;
         this.mark = mark;
         this.tail = tail;
@@ -71,7 +72,7 @@ public final class Syncer
      */
     public int doWork(final long nowNs)
     {
-        if (!isAtWork.compareAndSet(false, true))
+        if (!isBusy.compareAndSet(false, true))
         {
             return 0;
         }
@@ -82,11 +83,14 @@ public final class Syncer
         }
         finally
         {
-            isAtWork.set(false);
+            isBusy.set(false);
         }
     }
 
-    /** Hands the new records to the write-ahead file, if there is one and they are short and within one segment. */
+    /**
+     * Hands the new records to the write-ahead file, if the journal uses one, and if the records are short and lie
+     * within one segment.
+     */
     private boolean tryShare()
     {
         if (shared == null)
@@ -151,13 +155,13 @@ public final class Syncer
     /**
      * Syncs any new records, blocking on the disk. The writer thread calls this when it is otherwise idle, which saves
      * waking the syncer thread. Returns false if there was nothing to sync or the syncer thread is busy, and always at
-     * {@link Durability#WRITTEN}. Call {@link #tryMark} once the votes have been sent.
+     * {@link Durability#WRITTEN}. Call {@link #tryMark} once the acknowledgements have been sent.
      *
      * @throws StorageFault if the disk fails.
      */
     public boolean tryForce()
     {
-        if (durability == Durability.WRITTEN || shared != null || !isAtWork.compareAndSet(false, true))
+        if (durability == Durability.WRITTEN || shared != null || !isBusy.compareAndSet(false, true))
         {
             return false;
         }
@@ -167,7 +171,7 @@ public final class Syncer
         }
         finally
         {
-            isAtWork.set(false);
+            isBusy.set(false);
         }
     }
 
@@ -177,7 +181,7 @@ public final class Syncer
      */
     public void tryMark()
     {
-        if (isAtWork.compareAndSet(false, true))
+        if (isBusy.compareAndSet(false, true))
         {
             try
             {
@@ -185,7 +189,7 @@ public final class Syncer
             }
             finally
             {
-                isAtWork.set(false);
+                isBusy.set(false);
             }
         }
     }
@@ -208,12 +212,13 @@ public final class Syncer
     {
         refuseAfterFailure();
         unmapPassed();
-        final int erasures = maker.erasures();
-        // Stays set if the call throws, because a file whose fsync failed must not be synced again and then used.
+        final int erasures = allocator.erasures();
+        // The flag stays set if the call throws, because a file whose fsync failed must not be synced again and then
+        // used.
         isFailed = true;
-        final int workCount = maker.work(tail.getAcquire(), nowNs);
+        final int workCount = allocator.work(tail.getAcquire(), nowNs);
         isFailed = false;
-        if (shared != null && maker.erasures() != erasures)
+        if (shared != null && allocator.erasures() != erasures)
         {
             shared.file.wantWipe();
         }
@@ -255,19 +260,19 @@ public final class Syncer
     /** Sets how many bytes of the disk new segments must leave free; initially 0. Any thread may call this. */
     public void leave(final long bytes)
     {
-        maker.leave(bytes);
+        allocator.leave(bytes);
     }
 
     /** Returns whether the disk is too full for the next segment, which is retried. Any thread may call this. */
     public boolean isOutOfRoom()
     {
-        return maker.isOutOfRoom();
+        return allocator.isOutOfRoom();
     }
 
     /** Describes why the disk has no space, with the system's error message if there is one. Syncer thread only. */
     public String refusal()
     {
-        return maker.refusal();
+        return allocator.refusal();
     }
 
     /**
@@ -285,7 +290,7 @@ public final class Syncer
     }
 
     /** Returns the position up to which the member may acknowledge records. */
-    long vouchablePosition(final long tailPosition)
+    long acknowledgeablePosition(final long tailPosition)
     {
         return durability == Durability.WRITTEN ? tailPosition : durable.getAcquire();
     }
@@ -305,7 +310,7 @@ public final class Syncer
     void close()
     {
         isClosed = true;
-        CloseHelper.closeAll(maker, segments);
+        CloseHelper.closeAll(allocator, segments);
     }
 
     private void force(final long from, final long limit)

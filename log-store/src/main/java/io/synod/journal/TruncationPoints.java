@@ -4,8 +4,8 @@ package io.synod.journal;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Tracks the points at which the journal can be truncated: the first mark with acceptor state in each segment. Used
- * only by the writer thread.
+ * Tracks the points at which the journal can be truncated: in each segment, the first record that carries the
+ * acceptor's state. Used only by the writer thread.
  */
 final class TruncationPoints
 {
@@ -26,7 +26,7 @@ final class TruncationPoints
 
     /**
      * Adds a point, unless its segment already has one. Truncating the journal at this point drops all slots through
-     * {@code lastSlot}, the journal's last slot when the mark was written.
+     * {@code lastSlot}, the journal's last slot when the record was written.
      */
     void add(final long position, final long end, final long lastSlot, final long timeNs)
     {

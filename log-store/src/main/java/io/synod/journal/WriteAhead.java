@@ -13,10 +13,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.annotation.Internal;
 
 /**
- * Makes the new records of many journals durable with one fsync ({@code docs/internals/small-journals.md}). Their
- * syncers copy the records into a frame, and {@link #work} appends the frame to a ring in a file. A checkpoint syncs
- * the journals themselves, a few between frames, and then releases the older part of the ring. All syncers and this
- * class run on one thread.
+ * Makes the new records of many journals durable with one fsync ({@code docs/internals/small-journals.md}). Each
+ * journal's syncer copies its new bytes (a <em>piece</em>) into a shared buffer (a <em>frame</em>), and {@link #work}
+ * appends the frame to a ring in a file. A <em>checkpoint</em> syncs the journals themselves, a few after each frame,
+ * and then releases the older part of the ring. A <em>wipe</em> zeroes released frames, to erase copies of expired
+ * records. All syncers and this class run on one thread.
  */
 @Internal
 public final class WriteAhead implements AutoCloseable
@@ -40,8 +41,10 @@ public final class WriteAhead implements AutoCloseable
     private final UnsafeBuffer frame;
     private final ArrayList<SharedSync> staged = new ArrayList<>();
 
-    /** The journals with pieces since the last checkpoint began. {@code unforced} has those that it has yet to sync. */
+    /** The journals that have added pieces since the last checkpoint began. */
     private ArrayDeque<SharedSync> listed = new ArrayDeque<>();
+
+    /** The journals that the current checkpoint has yet to sync. */
     private ArrayDeque<SharedSync> unforced = new ArrayDeque<>();
     private int frameLength = WriteAheadFile.FRAME_HEADER_LENGTH;
     private long position;
@@ -77,8 +80,8 @@ public final class WriteAhead implements AutoCloseable
      *
      * @param ringLength for a new file: a power of two, at least 4,096.
      * @param salt       for a new file: a random number.
-     * @param groups     the groups that have a directory for their journal.
-     * @param journals   opens one of these directories.
+     * @param groups the ids of the logs that have a journal directory.
+     * @param journals opens the journal directory of such a log.
      * @throws StorageFault if the file is damaged, or is missing although a journal needs it.
      */
     public static WriteAhead open(
@@ -158,7 +161,7 @@ public final class WriteAhead implements AutoCloseable
         return workCount;
     }
 
-    /** Asks {@link #work(long)} to zero all existing frames, because they may hold copies of expired records. */
+    /** Asks {@link #work(long)} to zero all existing frames, because they may contain copies of expired records. */
     void wantWipe()
     {
         wantedPosition = position;

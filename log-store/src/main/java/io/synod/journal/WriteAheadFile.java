@@ -14,8 +14,9 @@ import io.synod.protocol.BufferCrc;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Reads and writes the {@code write-ahead} file: two copies of a header, and a ring of frames. All numbers are
- * little-endian. A frame's position counts bytes without wrapping around.
+ * Reads and writes the {@code write-ahead} file: two copies of a header, and a ring of frames. A frame is what one
+ * fsync writes, and consists of pieces: ranges of bytes from journals' segments. All numbers are little-endian. A
+ * frame's position counts bytes without wrapping around.
  *
  * <pre>
  *   header, at 0 and 4096   "SYNODWAL" | format 4 | ring length 4 | salt 8 | start 8 | crc 4
@@ -67,7 +68,7 @@ final class WriteAheadFile implements AutoCloseable
         final Storage.NewFile made = storage.create(NEW_NAME, length, SegmentAllocator.PIECE_LENGTH);
         try
         {
-            SmallFile.refuseNoRoom(storage, NAME, made.fill(length));
+            SmallFile.requireSpace(storage, NAME, made.fill(length));
             final UnsafeBuffer header = new UnsafeBuffer(new byte[CHECKSUM_OFFSET + Integer.BYTES]);
             putHeader(header, ringLength, salt, 0);
             made.write(0, header);
@@ -78,7 +79,7 @@ final class WriteAheadFile implements AutoCloseable
         {
             CloseHelper.quietClose(made::abandon);
         }
-        SmallFile.refuseNoRoom(storage, NAME, storage.rename(NEW_NAME, NAME));
+        SmallFile.requireSpace(storage, NAME, storage.rename(NEW_NAME, NAME));
     }
 
     static WriteAheadFile open(final Storage storage)
@@ -104,7 +105,7 @@ final class WriteAheadFile implements AutoCloseable
         {
             SmallFile.refuseNewer(NAME, buffer, offset, MAGIC, FORMAT_VERSION);
             final UnsafeBuffer copy = new UnsafeBuffer(buffer, offset, COPY_LENGTH);
-            if (SmallFile.isWhole(copy, MAGIC, CHECKSUM_OFFSET) && copy.getLong(24, LITTLE_ENDIAN) > start)
+            if (SmallFile.isIntact(copy, MAGIC, CHECKSUM_OFFSET) && copy.getLong(24, LITTLE_ENDIAN) > start)
             {
                 ringLength = copy.getInt(12, LITTLE_ENDIAN);
                 salt = copy.getLong(16, LITTLE_ENDIAN);
@@ -240,7 +241,7 @@ final class WriteAheadFile implements AutoCloseable
         return from + length;
     }
 
-    /** Releases the frames before a position. Both header copies are synced, because either may be the survivor. */
+    /** Releases the frames before a position. Both header copies are synced, because a crash may destroy either one. */
     void start(final long newStart)
     {
         putHeader(new UnsafeBuffer(headerBytes.clear()), ringLength, salt, newStart);

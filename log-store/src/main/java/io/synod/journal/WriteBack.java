@@ -25,7 +25,7 @@ final class WriteBack
     {
     }
 
-    /** Writes and syncs the pieces whose segments still exist. */
+    /** Writes and syncs the pieces (ranges of segment bytes) whose segments still exist. */
     static void run(final List<Piece> pieces, final Set<Integer> groups, final IntFunction<Storage> journals)
     {
         final Map<Integer, List<Piece>> byGroup = pieces.stream().filter(piece -> groups.contains(piece.group()))
@@ -63,7 +63,7 @@ final class WriteBack
         final int needed = lengthWith(length, pieces);
         if (needed > length)
         {
-            SmallFile.refuseNoRoom(
+            SmallFile.requireSpace(
                 storage, name, storage.fill(name, length, needed - length, SegmentAllocator.PIECE_LENGTH));
         }
         try (Segment segment = Segment.open(storage, name))
@@ -79,7 +79,10 @@ final class WriteBack
         }
     }
 
-    /** Returns a segment's pieces. A log that left this member and returned has a new incarnation, so none match. */
+    /**
+     * Returns a segment's pieces. If the log was removed from this node and added again, its directory has a new
+     * incarnation, and old pieces do not match.
+     */
     static List<Piece> piecesOf(final UnsafeBuffer segment, final List<Piece> ofGroup)
     {
         return ofGroup.stream()

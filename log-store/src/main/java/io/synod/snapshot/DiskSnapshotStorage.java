@@ -180,7 +180,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
     /** Returns a {@link SnapshotDiskFull} if the error means a full disk, and otherwise the error itself. */
     private IOException explain(final Path path, final long offset, final long needed, final IOException refused)
     {
-        if (!(refused instanceof ClosedChannelException) && DiskStorage.isNoRoom(path, refused, needed))
+        if (!(refused instanceof ClosedChannelException) && DiskStorage.isDiskFull(path, refused, needed))
         {
             return new SnapshotDiskFull(path.getFileName().toString(), offset, needed, freeBytes(), refused);
         }

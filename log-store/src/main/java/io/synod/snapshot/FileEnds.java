@@ -7,11 +7,13 @@ import java.nio.channels.ClosedChannelException;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
+import static io.synod.snapshot.SnapshotFormat.ADVICE;
 import static io.synod.snapshot.SnapshotFormat.END_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.HEAD_LENGTH;
-import static io.synod.snapshot.SnapshotFormat.OTHERS;
 
-/** The head and end block of a snapshot file, which show whether it is complete without reading all of it. */
+/**
+ * The header and trailer (end block) of a snapshot file, which show whether it is complete without reading all of it.
+ */
 record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
 {
     static FileEnds read(final String name, final SnapshotFile file) throws IOException
@@ -21,7 +23,7 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
         if (length < SnapshotFormat.MIN_FILE_LENGTH)
         {
             throw new SnapshotDamage(name, length, "the file is truncated: it has " + length + " bytes, and the " +
-                "shortest snapshot has " + SnapshotFormat.MIN_FILE_LENGTH + ". " + OTHERS);
+                "shortest snapshot has " + SnapshotFormat.MIN_FILE_LENGTH + ". " + ADVICE);
         }
         readFully(name, file, 0, block);
         final SnapshotHead head = SnapshotFormat.decodeHead(name, block);
@@ -52,13 +54,13 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
         }
         catch (final IOException e)
         {
-            throw new SnapshotDamage(name, offset, "cannot be read: " + e + ". " + OTHERS, e);
+            throw new SnapshotDamage(name, offset, "cannot be read: " + e + ". " + ADVICE, e);
         }
         if (into.hasRemaining())
         {
             throw new SnapshotDamage(
                 name, limit - into.remaining(), "the file is truncated: it should not end before byte " + limit + ". " +
-                    OTHERS);
+                    ADVICE);
         }
     }
 

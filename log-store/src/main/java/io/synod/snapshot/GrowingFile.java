@@ -9,7 +9,7 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 /** Writes a file sequentially, with periodic fsyncs and an optional rate limit. Any failure deletes the file. */
 final class GrowingFile
 {
-    /** The bytes between two fsyncs. Larger fsyncs would delay the journal's. */
+    /** The bytes between two fsyncs. Larger fsyncs would delay the journal's fsyncs. */
     static final int FORCE_STEP = 8 * 1024 * 1024;
 
     private static final long SECOND_NS = 1_000_000_000;
@@ -69,7 +69,7 @@ final class GrowingFile
         }
         catch (final IOException e)
         {
-            throw giveUp(e);
+            throw abandon(e);
         }
         pause(count);
     }
@@ -118,7 +118,7 @@ final class GrowingFile
         }
         catch (final IOException e)
         {
-            throw giveUp(e);
+            throw abandon(e);
         }
     }
 
@@ -138,8 +138,8 @@ final class GrowingFile
         }
     }
 
-    /** Closes and deletes the file. */
-    IOException giveUp(final IOException reason)
+    /** Closes and deletes the file, and returns the reason for the caller to throw. */
+    IOException abandon(final IOException reason)
     {
         close();
         failure = reason;

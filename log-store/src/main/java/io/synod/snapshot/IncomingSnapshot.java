@@ -11,9 +11,9 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 import static io.synod.snapshot.SnapshotFormat.MAX_PIECE_LENGTH;
 
 /**
- * Receives a snapshot from a peer. Only verified pieces are written to the file, so an interrupted transfer can be
- * resumed: keep this object open across a lost connection, or call {@link SnapshotStore#receive} again after a restart.
- * Not thread-safe.
+ * Receives a snapshot from a peer. Only verified pieces (checksummed chunks) are written to the file, so an interrupted
+ * transfer can be resumed: keep this object open across a lost connection, or call {@link SnapshotStore#receive} again
+ * after a restart. Not thread-safe.
  */
 public final class IncomingSnapshot implements AutoCloseable
 {
@@ -117,7 +117,7 @@ public final class IncomingSnapshot implements AutoCloseable
     {
         if (!isClosed)
         {
-            file.giveUp(new IOException("it was discarded"));
+            file.abandon(new IOException("it was discarded"));
             close();
         }
     }
@@ -134,25 +134,25 @@ public final class IncomingSnapshot implements AutoCloseable
         }
     }
 
-    /** Starts or resumes the transfer of a snapshot, and deletes the partial files of all others. */
+    /** Starts or resumes the transfer of a snapshot, and deletes the partial files of all other snapshots. */
     static IncomingSnapshot open(
         final SnapshotStore store, final SnapshotStorage storage, final SnapshotInfo offered, final ByteBuffer part,
         final boolean isForced) throws IOException
     {
         final String name = SnapshotNames.received(offered);
-        boolean isThere = false;
+        boolean isResumed = false;
         for (final String other : storage.list())
         {
             if (other.equals(name))
             {
-                isThere = true;
+                isResumed = true;
             }
             else if (SnapshotNames.isReceived(other))
             {
                 storage.delete(other);
             }
         }
-        final SnapshotFile source = isThere ? storage.openForWriting(name) : storage.create(name);
+        final SnapshotFile source = isResumed ? storage.openForWriting(name) : storage.create(name);
         final GrowingFile file = new GrowingFile(storage, name, source, isForced);
         final PartCheck check = new PartCheck(name, offered);
         try
@@ -161,7 +161,7 @@ public final class IncomingSnapshot implements AutoCloseable
             final long free = storage.freeBytes();
             if (free != SnapshotDiskFull.UNKNOWN && free < missing)
             {
-                throw file.giveUp(new SnapshotDiskFull(name, source.length(), missing, free, null));
+                throw file.abandon(new SnapshotDiskFull(name, source.length(), missing, free, null));
             }
             resume(source, file, check, part, isForced);
         }

@@ -3,16 +3,16 @@ package io.synod.snapshot;
 
 import java.nio.ByteBuffer;
 
+import static io.synod.snapshot.SnapshotFormat.ADVICE;
 import static io.synod.snapshot.SnapshotFormat.END_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.HEAD_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.MAX_BODY_LENGTH;
-import static io.synod.snapshot.SnapshotFormat.OTHERS;
 import static io.synod.snapshot.SnapshotFormat.PIECE_HEADER_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
 
 /**
- * Verifies the parts of a snapshot file in order: head, pieces, section table and end block. A rejected part changes no
- * state, so another copy of it can be tried.
+ * Verifies the parts of a snapshot file in order: head, pieces, section table and end block (see {@link
+ * SnapshotFormat}). A rejected part changes no state, so another copy of it can be tried.
  */
 final class PartCheck
 {
@@ -102,7 +102,7 @@ final class PartCheck
 
     private void acceptPiece(final ByteBuffer part) throws SnapshotDamage
     {
-        if (!SnapshotFormat.isWhole(part, headChecksum, offset))
+        if (!SnapshotFormat.isIntact(part, headChecksum, offset))
         {
             throw damage("a piece has a checksum mismatch.");
         }
@@ -148,6 +148,6 @@ final class PartCheck
 
     private SnapshotDamage damage(final String found)
     {
-        return new SnapshotDamage(file, offset, found + " " + OTHERS);
+        return new SnapshotDamage(file, offset, found + " " + ADVICE);
     }
 }

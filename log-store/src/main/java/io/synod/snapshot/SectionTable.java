@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The offset and length of each section of a snapshot file, in the order in which they were written. */
+/**
+ * The offset and length of each section of a snapshot file, in the order in which they were written. A section is a
+ * stream of bytes with an id, stored as consecutive checksummed chunks (pieces).
+ */
 final class SectionTable
 {
     private static final int ENTRY_LENGTH = 20;

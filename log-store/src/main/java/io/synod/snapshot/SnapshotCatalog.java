@@ -20,9 +20,9 @@ final class SnapshotCatalog
         Comparator.comparingLong((SnapshotInfo info) -> info.head().slot()).reversed();
 
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
-    private volatile List<SnapshotInfo> sound = List.of();
+    private volatile List<SnapshotInfo> valid = List.of();
 
-    /** Reads each file's head and end block. Also syncs the files if asked, as an earlier run may not have done so. */
+    /** Reads each file's header and trailer. Also syncs the files if asked, as an earlier run may not have done so. */
     void readAll(final SnapshotStorage storage, final boolean isForced) throws IOException
     {
         final List<SnapshotInfo> found = new ArrayList<>();
@@ -41,7 +41,7 @@ final class SnapshotCatalog
             }
         }
         found.sort(NEWEST_FIRST);
-        sound = List.copyOf(found);
+        valid = List.copyOf(found);
     }
 
     private static SnapshotInfo read(final SnapshotStorage storage, final String name, final boolean isForced)
@@ -76,9 +76,9 @@ final class SnapshotCatalog
     }
 
     /** Newest first. */
-    List<SnapshotInfo> sound()
+    List<SnapshotInfo> valid()
     {
-        return sound;
+        return valid;
     }
 
     /** Sorted by name. */
@@ -91,22 +91,22 @@ final class SnapshotCatalog
     void add(final SnapshotInfo info)
     {
         remove(SnapshotNames.complete(info.head().slot()));
-        final List<SnapshotInfo> all = new ArrayList<>(sound);
+        final List<SnapshotInfo> all = new ArrayList<>(valid);
         all.add(info);
         all.sort(NEWEST_FIRST);
-        sound = List.copyOf(all);
+        valid = List.copyOf(all);
     }
 
     void remove(final String name)
     {
         damaged.remove(name);
-        sound = sound.stream().filter(info -> !SnapshotNames.complete(info.head().slot()).equals(name)).toList();
+        valid = valid.stream().filter(info -> !SnapshotNames.complete(info.head().slot()).equals(name)).toList();
     }
 
-    /** Moves a snapshot to the damaged ones, unless another one has replaced it. */
+    /** Lists a snapshot as damaged, unless a new snapshot of the same slot has replaced it. */
     void onDamage(final SnapshotInfo info, final SnapshotDamage damage)
     {
-        if (sound.contains(info))
+        if (valid.contains(info))
         {
             remove(damage.file());
             damaged.put(damage.file(), damage);

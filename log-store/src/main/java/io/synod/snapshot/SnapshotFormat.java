@@ -7,8 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes and decodes the blocks of a snapshot file. All numbers are little-endian. {@code docs/internals/snapshots.md}
- * has the layouts.
+ * Encodes and decodes the parts of a snapshot file: the head (file header), the pieces (checksummed chunks of up to 64
+ * KiB), and the end block (trailer). All numbers are little-endian. {@code docs/internals/snapshots.md} has the
+ * layouts.
  *
  * <pre>
  *   head | piece | piece | ... | table of sections, a piece too | end
@@ -29,7 +30,7 @@ final class SnapshotFormat
     static final int MAX_PIECE_LENGTH = 64 * 1024;
     static final int MAX_BODY_LENGTH = MAX_PIECE_LENGTH - PIECE_HEADER_LENGTH;
 
-    /** The section number of the last piece, which holds the section table. */
+    /** The section number of the last piece, which contains the section table. */
     static final int TABLE_SECTION = -1;
 
     static final long MIN_FILE_LENGTH = HEAD_LENGTH + PIECE_HEADER_LENGTH + END_LENGTH;
@@ -102,7 +103,7 @@ final class SnapshotFormat
         }
         if (checksum(head) != headChecksum(head))
         {
-            throw new SnapshotDamage(file, 0, "the header has a checksum mismatch. " + OTHERS);
+            throw new SnapshotDamage(file, 0, "the header has a checksum mismatch. " + ADVICE);
         }
         return new SnapshotHead(
             head.getLong(16), head.getLong(24), head.getLong(32), head.getLong(40), head.getInt(12));
@@ -117,19 +118,19 @@ final class SnapshotFormat
         if (end.getLong(0) != END_MAGIC || checksum(end) != end.getInt(CHECKSUM_OFFSET))
         {
             throw new SnapshotDamage(file, offset, "the trailer is missing or damaged: the file may be truncated. " +
-                OTHERS);
+                ADVICE);
         }
         final long tableLength = offset - decoded.tableOffset;
         if (decoded.length != fileLength || decoded.headChecksum != headChecksum || decoded.tableOffset < HEAD_LENGTH ||
             tableLength < PIECE_HEADER_LENGTH || tableLength > MAX_PIECE_LENGTH)
         {
             throw new SnapshotDamage(file, offset, "the trailer belongs to another file, of " +
-                decoded.length + " bytes, and this one has " + fileLength + ". " + OTHERS);
+                decoded.length + " bytes, and this one has " + fileLength + ". " + ADVICE);
         }
         return decoded;
     }
 
-    static final String OTHERS = "Use an older snapshot, or a peer's snapshot.";
+    static final String ADVICE = "Use an older snapshot, or a peer's snapshot.";
 
     /** Writes the header of a piece whose body is already in the buffer, and returns the piece's checksum. */
     static int sealPiece(
@@ -141,7 +142,7 @@ final class SnapshotFormat
         return checksum;
     }
 
-    static boolean isWhole(final ByteBuffer piece, final int headChecksum, final long offset)
+    static boolean isIntact(final ByteBuffer piece, final int headChecksum, final long offset)
     {
         return pieceChecksum(piece, headChecksum, offset, bodyLength(piece)) == checksumOf(piece);
     }

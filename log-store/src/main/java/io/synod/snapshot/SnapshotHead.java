@@ -7,7 +7,7 @@ package io.synod.snapshot;
  * @param slot         the last slot that it covers.
  * @param ballot       the greatest ballot of the entries that it covers.
  * @param nextSequence the sequence of the first command after the snapshot.
- * @param timeNs       replicated time at that slot.
+ * @param timeNs the log's replicated clock at that slot, in epoch nanoseconds.
  * @param epoch        the number of the membership at that slot.
  */
 public record SnapshotHead(long slot, long ballot, long nextSequence, long timeNs, int epoch)

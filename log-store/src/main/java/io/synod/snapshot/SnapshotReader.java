@@ -10,8 +10,8 @@ import org.agrona.MutableDirectBuffer;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
+import static io.synod.snapshot.SnapshotFormat.ADVICE;
 import static io.synod.snapshot.SnapshotFormat.MAX_PIECE_LENGTH;
-import static io.synod.snapshot.SnapshotFormat.OTHERS;
 import static io.synod.snapshot.SnapshotFormat.PIECE_HEADER_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
 
@@ -48,7 +48,7 @@ public final class SnapshotReader implements AutoCloseable
         if (!sections.liesWithin(SnapshotFormat.HEAD_LENGTH, ends.end().tableOffset()))
         {
             throw new SnapshotDamage(
-                name, ends.end().tableOffset(), "the section table points outside the file's data. " + OTHERS);
+                name, ends.end().tableOffset(), "the section table points outside the file's data. " + ADVICE);
         }
     }
 
@@ -65,7 +65,8 @@ public final class SnapshotReader implements AutoCloseable
 
     /**
      * Opens a section, or returns an empty stream if there is no such section. Several can be open at once. The stream
-     * returns no byte of a damaged piece; that read and all later ones throw {@link SnapshotDamage}.
+     * never returns bytes from a chunk with a wrong checksum; that read and all later reads throw {@link
+     * SnapshotDamage}.
      */
     public InputStream section(final int id)
     {
@@ -105,7 +106,7 @@ public final class SnapshotReader implements AutoCloseable
     {
         final SectionTable.Section section = sections.find(id);
         return store.onDamage(
-            info, new SnapshotDamage(name, section == null ? 0 : section.offset(), reason + ". " + OTHERS));
+            info, new SnapshotDamage(name, section == null ? 0 : section.offset(), reason + ". " + ADVICE));
     }
 
     /** Checks every byte. */
@@ -147,10 +148,10 @@ public final class SnapshotReader implements AutoCloseable
         final int bodyLength = SnapshotFormat.bodyLength(into);
         if (bodyLength < 0 || bodyLength > info.length() - SnapshotFormat.END_LENGTH - offset - PIECE_HEADER_LENGTH ||
             bodyLength > SnapshotFormat.MAX_BODY_LENGTH ||
-            !SnapshotFormat.isWhole(into, headChecksum, offset) || SnapshotFormat.section(into) != section)
+            !SnapshotFormat.isIntact(into, headChecksum, offset) || SnapshotFormat.section(into) != section)
         {
             throw store.onDamage(
-                info, new SnapshotDamage(name, offset, "a piece of section " + section + " is damaged. " + OTHERS));
+                info, new SnapshotDamage(name, offset, "a piece of section " + section + " is damaged. " + ADVICE));
         }
         return bodyLength;
     }

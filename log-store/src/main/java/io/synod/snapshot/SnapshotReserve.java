@@ -13,7 +13,7 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
  */
 final class SnapshotReserve
 {
-    /** Older releases ignore files whose names they do not know. */
+    /** The file's name. Older releases ignore the file, because they do not know this name. */
     static final String NAME = "reserve";
 
     private final SnapshotStorage storage;
@@ -88,7 +88,7 @@ final class SnapshotReserve
     }
 
     /** Deletes the file if a snapshot of this length might not fit otherwise. */
-    void giveUpFor(final long snapshotLength) throws IOException
+    void releaseFor(final long snapshotLength) throws IOException
     {
         final long free = length == 0 ? 0 : storage.freeBytes();
         if (length > 0 && (free == SnapshotDiskFull.UNKNOWN || free < snapshotLength + wanted))

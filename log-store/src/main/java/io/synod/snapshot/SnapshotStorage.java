@@ -41,9 +41,7 @@ public interface SnapshotStorage
     /** The free bytes on the disk, or {@link SnapshotDiskFull#UNKNOWN}. */
     long freeBytes();
 
-    /**
-     * Allocates the buffer from which pieces are written, off-heap if that saves a copy. It is reused for all files.
-     */
+    /** Allocates the buffer from which files are written, off-heap if that saves a copy. It is reused for all files. */
     default ByteBuffer buffer(final int length)
     {
         return ByteBuffer.allocate(length);

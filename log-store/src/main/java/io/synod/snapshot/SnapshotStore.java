@@ -36,7 +36,7 @@ public final class SnapshotStore implements AutoCloseable
     private String receiving;
     private boolean isClosed;
     private StorageFault fault;
-    private volatile LongConsumer roomMaker = length ->
+    private volatile LongConsumer spaceFreer = length ->
     {
         // By default, only this store's reserve can be released.
     };
@@ -92,7 +92,7 @@ public final class SnapshotStore implements AutoCloseable
     private void removeUnfinished() throws IOException
     {
         final List<String> names = storage.list();
-        final List<SnapshotInfo> complete = catalog.sound();
+        final List<SnapshotInfo> complete = catalog.valid();
         final String newestPart = names.stream().filter(SnapshotNames::isReceived)
             .filter(name -> complete.isEmpty() || SnapshotNames.slotOf(name) > complete.get(0).head().slot())
             .max(Comparator.naturalOrder()).orElse(null);
@@ -105,15 +105,15 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** Returns the complete snapshots with a valid head and end block, newest first. Does not touch the disk. */
+    /** Returns the complete snapshots with a valid header and trailer, newest first. Does not touch the disk. */
     public List<SnapshotInfo> list()
     {
-        return catalog.sound();
+        return catalog.valid();
     }
 
     /**
-     * Returns the first damage found in each unusable snapshot, sorted by name. Damage between the head and the end
-     * block is found only when the snapshot is read or verified.
+     * Returns the first damage found in each unusable snapshot, sorted by name. Damage between the header and the
+     * trailer is found only when the snapshot is read or verified.
      */
     public synchronized List<SnapshotDamage> damaged()
     {
@@ -137,7 +137,7 @@ public final class SnapshotStore implements AutoCloseable
         {
             writersPiece = storage.buffer(SnapshotFormat.MAX_PIECE_LENGTH).order(SnapshotFormat.BYTE_ORDER);
         }
-        giveUpReserveFor(expectedLength());
+        releaseReserveFor(expectedLength());
         final String name = SnapshotNames.unfinished(head.slot());
         final SnapshotWriter writer = new SnapshotWriter(
             this, new GrowingFile(storage, name, storage.create(name), isForced), head, writersPiece);
@@ -151,7 +151,7 @@ public final class SnapshotStore implements AutoCloseable
      */
     public long expectedLength()
     {
-        final List<SnapshotInfo> complete = catalog.sound();
+        final List<SnapshotInfo> complete = catalog.valid();
         return complete.isEmpty() ? 0 : complete.get(0).length() / 4 * 5;
     }
 
@@ -215,7 +215,7 @@ public final class SnapshotStore implements AutoCloseable
         {
             throw new IllegalArgumentException("at least 1 snapshot must be kept, not " + count);
         }
-        final List<SnapshotInfo> complete = catalog.sound();
+        final List<SnapshotInfo> complete = catalog.valid();
         if (complete.size() < count)
         {
             return;
@@ -230,7 +230,7 @@ public final class SnapshotStore implements AutoCloseable
     public synchronized void keepContinued(final long firstSlot)
     {
         checkWritable();
-        final List<SnapshotInfo> complete = catalog.sound();
+        final List<SnapshotInfo> complete = catalog.valid();
         if (!complete.isEmpty())
         {
             deleteBefore(Math.min(firstSlot - 1, complete.get(0).head().slot()));
@@ -239,7 +239,7 @@ public final class SnapshotStore implements AutoCloseable
 
     private void deleteBefore(final long oldestKept)
     {
-        final long newest = catalog.sound().get(0).head().slot();
+        final long newest = catalog.valid().get(0).head().slot();
         try
         {
             for (final String name : storage.list())
@@ -259,19 +259,19 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** Sets how many bytes the {@code reserve} file holds for the next snapshot; initially 0. */
+    /** Sets how many bytes the {@code reserve} file sets aside for the next snapshot; initially 0. */
     public void reserve(final long length)
     {
         reserve.want(length);
     }
 
     /** Sets a callback that can free disk space for each new file. It gets the expected length, or 0 if unknown. */
-    public void beforeEachFile(final LongConsumer newRoomMaker)
+    public void beforeEachFile(final LongConsumer newSpaceFreer)
     {
-        roomMaker = newRoomMaker;
+        spaceFreer = newSpaceFreer;
     }
 
-    /** Creates the reserve if it is missing and there is space for it. Blocks on the disk. */
+    /** Creates the {@code reserve} file if it is missing and there is space for it. Blocks on the disk. */
     public synchronized void makeReserve()
     {
         if (!isClosed && !isWriting && receiving == null)
@@ -280,7 +280,7 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** Length of the reserve; 0 if it is not there. */
+    /** The length of the {@code reserve} file; 0 if it does not exist. */
     public long reservedBytes()
     {
         return reserve.length();
@@ -310,7 +310,7 @@ public final class SnapshotStore implements AutoCloseable
         IncomingSnapshot incoming = null;
         try
         {
-            giveUpReserveFor(offered.length());
+            releaseReserveFor(offered.length());
             incoming = IncomingSnapshot.open(this, storage, offered, incomingPart, isForced);
             return incoming;
         }
@@ -323,10 +323,10 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    private synchronized void giveUpReserveFor(final long length) throws IOException
+    private synchronized void releaseReserveFor(final long length) throws IOException
     {
-        reserve.giveUpFor(length);
-        roomMaker.accept(length);
+        reserve.releaseFor(length);
+        spaceFreer.accept(length);
     }
 
     private synchronized void beginReceiving(final String name)
@@ -354,7 +354,7 @@ public final class SnapshotStore implements AutoCloseable
         }
         catch (final IOException e)
         {
-            throw file.giveUp(e);
+            throw file.abandon(e);
         }
         forceNames(name);
         catalog.add(info);

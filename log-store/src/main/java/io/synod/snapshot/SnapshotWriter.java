@@ -18,7 +18,7 @@ import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
  */
 public final class SnapshotWriter implements AutoCloseable
 {
-    /** The lowest rate limit allowed: one piece per second. */
+    /** The lowest rate limit allowed: one piece (64 KiB) per second. */
     public static final long MIN_BYTES_PER_SECOND = SnapshotFormat.MAX_PIECE_LENGTH;
 
     /** The rate for a background snapshot, low enough that clients do not notice it. */
@@ -117,7 +117,7 @@ public final class SnapshotWriter implements AutoCloseable
             {
                 if (!isFinished)
                 {
-                    file.giveUp(new IOException("it was closed before it was finished"));
+                    file.abandon(new IOException("it was closed before it was finished"));
                 }
             }
             finally
@@ -127,7 +127,7 @@ public final class SnapshotWriter implements AutoCloseable
         }
     }
 
-    /** Splits a section's bytes into pieces. */
+    /** Splits a section's bytes into checksummed pieces ({@link SnapshotFormat}). */
     private final class SectionOutput extends OutputStream
     {
         private final int id;

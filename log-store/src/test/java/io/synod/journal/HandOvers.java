@@ -259,7 +259,7 @@ final class HandOvers
         @Actor
         public void look(final I_Result seen)
         {
-            seen.r1 = syncer.vouchablePosition(END) == 0 ? NOTHING : file.forced == ALL ? ALL : TORN;
+            seen.r1 = syncer.acknowledgeablePosition(END) == 0 ? NOTHING : file.forced == ALL ? ALL : TORN;
         }
     }
 }

@@ -37,7 +37,7 @@ public final class BlockStorage implements Storage
     private final Map<String, Blocks> durableNames = new TreeMap<>();
     private final Deque<Runnable> nameChanges = new ArrayDeque<>();
     private final Runnable beforeOperation;
-    private long room = Long.MAX_VALUE;
+    private long capacity = Long.MAX_VALUE;
     private boolean isSpaceReported;
     private boolean isSmall;
     private int nameLimit = Integer.MAX_VALUE;
@@ -80,7 +80,7 @@ public final class BlockStorage implements Storage
         {
             throw new IllegalStateException("names are not durable: copy before they change, or after forceDirectory");
         }
-        copy.room = room;
+        copy.capacity = capacity;
         copy.isSpaceReported = isSpaceReported;
         copy.isSmall = isSmall;
         copy.nameLimit = nameLimit;
@@ -101,7 +101,7 @@ public final class BlockStorage implements Storage
     public NewFile create(final String name, final int length, final int pieceLength)
     {
         beforeOperation.run();
-        final boolean hasName = hasRoomFor(name);
+        final boolean hasName = hasSpaceFor(name);
         final Blocks file = new Blocks(this, name, hasName ? length : Blocks.WITHOUT_NAME);
         if (hasName)
         {
@@ -167,7 +167,7 @@ public final class BlockStorage implements Storage
     public boolean rename(final String from, final String to)
     {
         beforeOperation.run();
-        if (!hasRoomFor(to))
+        if (!hasSpaceFor(to))
         {
             return false;
         }
@@ -184,7 +184,7 @@ public final class BlockStorage implements Storage
 
     /** Always true until {@link #reportSpace} is called, so that a full disk shows only when a file is filled. */
     @Override
-    public boolean hasRoomFor(final long length)
+    public boolean hasSpaceFor(final long length)
     {
         return !isSpaceReported || hasRoom(length);
     }
@@ -224,7 +224,7 @@ public final class BlockStorage implements Storage
         return new UnsafeBuffer(new byte[length]);
     }
 
-    /** Returns an empty file. It uses no space, but its writes fail while the disk is full. */
+    /** Returns an empty file. It does not count as used space, but its writes fail while the disk is full. */
     @Override
     public ScratchFile scratch(final int pageLength)
     {
@@ -275,18 +275,18 @@ public final class BlockStorage implements Storage
     }
 
     /** Limits the bytes that all files may take together. */
-    public void room(final long newRoom)
+    public void room(final long newCapacity)
     {
-        room = newRoom;
+        capacity = newCapacity;
     }
 
-    /** Makes {@link #hasRoomFor(long)} report the real free space from now on. */
+    /** Makes {@link #hasSpaceFor(long)} report the real free space from now on. */
     public void reportSpace()
     {
         isSpaceReported = true;
     }
 
-    /** Limits the number of names in the directory. A rename needs room for both names. */
+    /** Limits the number of names in the directory. A rename needs a free entry for the new name. */
     public void nameLimit(final int newNameLimit)
     {
         nameLimit = newNameLimit;
@@ -343,7 +343,7 @@ public final class BlockStorage implements Storage
     /** Makes the disk full. */
     public void fillUp()
     {
-        room = used();
+        capacity = used();
     }
 
     /** The bytes of a file on the disk, for tests that damage them. Mappings of the file show changes at once. */
@@ -387,7 +387,7 @@ public final class BlockStorage implements Storage
     /** Whether the disk is not full. */
     public boolean hasRoom()
     {
-        return used() < room;
+        return used() < capacity;
     }
 
     /** Revokes {@link #failNextForce}. */
@@ -398,7 +398,7 @@ public final class BlockStorage implements Storage
 
     boolean hasRoom(final long more)
     {
-        return used() + more <= room;
+        return used() + more <= capacity;
     }
 
     void onForcing()
@@ -417,7 +417,7 @@ public final class BlockStorage implements Storage
         return isForceFailing;
     }
 
-    /** As few as possible, so that tests unmap as often as possible. */
+    /** Returns the minimum, so that tests unmap segments as often as possible. */
     @Override
     public int mappedSegments()
     {
@@ -439,7 +439,7 @@ public final class BlockStorage implements Storage
         nameChanges.add(() -> durableNames.remove(name));
     }
 
-    private boolean hasRoomFor(final String name)
+    private boolean hasSpaceFor(final String name)
     {
         return names.size() < nameLimit || names.containsKey(name);
     }

@@ -27,13 +27,14 @@ final class Blocks implements Storage.NewFile
     private int length;
     private byte[] disk;
     private String name;
-    private byte[] seen;
+    private byte[] cache;
     private UnsafeBuffer buffer;
     /** Bytes that have disk blocks. */
     private int filled;
 
     /**
-     * The file's current length; {@code durableSize} is its length on the disk. The arrays are as long as its mapping.
+     * The file's current length; {@code durableSize} is its length on the disk. The arrays may be longer: they have the
+     * length of the file's mapping.
      */
     private int size;
     private int durableSize;
@@ -54,15 +55,15 @@ final class Blocks implements Storage.NewFile
         this.disk = new byte[Math.max(0, length)];
         this.size = disk.length;
         this.durableSize = size;
-        this.seen = disk.clone();
-        this.buffer = new UnsafeBuffer(seen);
+        this.cache = disk.clone();
+        this.buffer = new UnsafeBuffer(cache);
     }
 
     Blocks copyFor(final BlockStorage other)
     {
         final Blocks copy = new Blocks(other, name, length);
         System.arraycopy(disk, 0, copy.disk, 0, length);
-        System.arraycopy(seen, 0, copy.seen, 0, length);
+        System.arraycopy(cache, 0, copy.cache, 0, length);
         copy.filled = filled;
         copy.size = size;
         copy.durableSize = durableSize;
@@ -146,8 +147,8 @@ final class Blocks implements Storage.NewFile
         {
             length = mappedLength;
             disk = Arrays.copyOf(disk, length);
-            seen = Arrays.copyOf(seen, length);
-            buffer = new UnsafeBuffer(seen);
+            cache = Arrays.copyOf(cache, length);
+            buffer = new UnsafeBuffer(cache);
         }
         final int before = size;
         size = length;
@@ -210,7 +211,10 @@ final class Blocks implements Storage.NewFile
         buffer.putBytes(offset + first, bytes, bytes.remaining());
     }
 
-    /** Returns half the length, or 0 if the second half is already in the file, so that the write stays partial. */
+    /**
+     * Returns the length of the first part: half of the bytes. If the file already contains the second half, it returns
+     * 0 instead, because a crash after the first half would then leave a complete write.
+     */
     private int firstPart(final int offset, final ByteBuffer bytes)
     {
         final int half = bytes.remaining() / 2;
@@ -284,13 +288,13 @@ final class Blocks implements Storage.NewFile
         }
         durableSize = size;
         // A new buffer: the old one belongs to the crashed process.
-        seen = disk.clone();
-        buffer = new UnsafeBuffer(seen);
+        cache = disk.clone();
+        buffer = new UnsafeBuffer(cache);
     }
 
     boolean isForced(final int offset, final int rangeLength)
     {
-        return Arrays.equals(seen, offset, offset + rangeLength, disk, offset, offset + rangeLength);
+        return Arrays.equals(cache, offset, offset + rangeLength, disk, offset, offset + rangeLength);
     }
 
     void loseSector(final int offset)
@@ -300,13 +304,13 @@ final class Blocks implements Storage.NewFile
 
     void flip(final int offset, final int bits)
     {
-        seen[offset] ^= (byte)bits;
+        cache[offset] ^= (byte)bits;
         disk[offset] ^= (byte)bits;
     }
 
     void copyToDisk()
     {
-        System.arraycopy(seen, 0, disk, 0, length);
+        System.arraycopy(cache, 0, disk, 0, length);
     }
 
     List<Integer> unforced()
@@ -331,7 +335,7 @@ final class Blocks implements Storage.NewFile
     {
         final int from = block * BLOCK_LENGTH;
         final int limit = Math.min(length, from + BLOCK_LENGTH);
-        return !Arrays.equals(seen, from, limit, disk, from, limit);
+        return !Arrays.equals(cache, from, limit, disk, from, limit);
     }
 
     private void drop(final int block)
@@ -339,7 +343,7 @@ final class Blocks implements Storage.NewFile
         if (isDirty(block))
         {
             dropped.put(block, Arrays.copyOfRange(
-                seen, block * BLOCK_LENGTH, Math.min(length, (block + 1) * BLOCK_LENGTH)));
+                cache, block * BLOCK_LENGTH, Math.min(length, (block + 1) * BLOCK_LENGTH)));
         }
     }
 
@@ -358,12 +362,12 @@ final class Blocks implements Storage.NewFile
         final int from = block * BLOCK_LENGTH;
         final int limit = Math.min(length, from + BLOCK_LENGTH);
         final byte[] lost = dropped.get(block);
-        return lost != null && Arrays.equals(lost, 0, limit - from, seen, from, limit);
+        return lost != null && Arrays.equals(lost, 0, limit - from, cache, from, limit);
     }
 
     private void copyBlock(final int block)
     {
         final int from = block * BLOCK_LENGTH;
-        System.arraycopy(seen, from, disk, from, Math.min(BLOCK_LENGTH, length - from));
+        System.arraycopy(cache, from, disk, from, Math.min(BLOCK_LENGTH, length - from));
     }
 }

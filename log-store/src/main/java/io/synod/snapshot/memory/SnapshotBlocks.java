@@ -17,7 +17,7 @@ final class SnapshotBlocks implements SnapshotFile
 {
     private final SnapshotDisk storage;
     private final String name;
-    private byte[] seen = new byte[0];
+    private byte[] cache = new byte[0];
     private int length;
     private byte[] disk = new byte[0];
     private int diskLength;
@@ -47,7 +47,7 @@ final class SnapshotBlocks implements SnapshotFile
     {
         storage.onOperation();
         final int count = (int)Math.max(0, Math.min(into.remaining(), length - offset));
-        into.put(seen, (int)Math.min(offset, length), count);
+        into.put(cache, (int)Math.min(offset, length), count);
     }
 
     @Override
@@ -72,11 +72,11 @@ final class SnapshotBlocks implements SnapshotFile
     private void put(final int offset, final ByteBuffer from, final int count)
     {
         final int limit = offset + count;
-        if (limit > seen.length)
+        if (limit > cache.length)
         {
-            seen = Arrays.copyOf(seen, Math.max(limit, 2 * seen.length));
+            cache = Arrays.copyOf(cache, Math.max(limit, 2 * cache.length));
         }
-        from.get(seen, offset, count);
+        from.get(cache, offset, count);
         length = Math.max(length, limit);
         unforced.set(offset / BLOCK_LENGTH, (limit + BLOCK_LENGTH - 1) / BLOCK_LENGTH);
     }
@@ -97,11 +97,11 @@ final class SnapshotBlocks implements SnapshotFile
     /** Writes each unsynced block to the disk with the given probability, and marks all of them clean. */
     private void keep(final RandomGenerator random, final double chance)
     {
-        disk = Arrays.copyOf(disk, seen.length);
+        disk = Arrays.copyOf(disk, cache.length);
         unforced.stream().filter(block -> chance == 1 || random.nextDouble() < chance).forEach(block ->
         {
             final int offset = block * BLOCK_LENGTH;
-            System.arraycopy(seen, offset, disk, offset, Math.min(BLOCK_LENGTH, seen.length - offset));
+            System.arraycopy(cache, offset, disk, offset, Math.min(BLOCK_LENGTH, cache.length - offset));
         });
         unforced.clear();
     }
@@ -113,7 +113,7 @@ final class SnapshotBlocks implements SnapshotFile
         diskLength += random.nextBoolean() ? more : random.nextInt(more + 1);
         length = diskLength;
         Arrays.fill(disk, length, disk.length, (byte)0);
-        seen = disk.clone();
+        cache = disk.clone();
     }
 
     /** Whether {@link #flip} has corrupted this file. */
@@ -125,8 +125,8 @@ final class SnapshotBlocks implements SnapshotFile
     void flip(final int offset, final int bits)
     {
         isFlipped = true;
-        seen[offset] ^= (byte)bits;
-        disk = Arrays.copyOf(disk, seen.length);
+        cache[offset] ^= (byte)bits;
+        disk = Arrays.copyOf(disk, cache.length);
         disk[offset] ^= (byte)bits;
     }
 

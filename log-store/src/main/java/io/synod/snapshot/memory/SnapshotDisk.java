@@ -31,7 +31,7 @@ public final class SnapshotDisk implements SnapshotStorage
     private final Deque<Runnable> nameChanges = new ArrayDeque<>();
     private final RandomGenerator random;
     private final Runnable beforeOperation;
-    private long room = Long.MAX_VALUE;
+    private long capacity = Long.MAX_VALUE;
     private boolean isForceFailing;
     private long nowNs;
 
@@ -130,7 +130,7 @@ public final class SnapshotDisk implements SnapshotStorage
     @Override
     public long freeBytes()
     {
-        return room == Long.MAX_VALUE ? SnapshotDiskFull.UNKNOWN : Math.max(0, room - used());
+        return capacity == Long.MAX_VALUE ? SnapshotDiskFull.UNKNOWN : Math.max(0, capacity - used());
     }
 
     @Override
@@ -177,9 +177,9 @@ public final class SnapshotDisk implements SnapshotStorage
     }
 
     /** Limits the bytes that all files may take together. */
-    public void room(final long newRoom)
+    public void room(final long newCapacity)
     {
-        room = newRoom;
+        capacity = newCapacity;
     }
 
     /** Sets both clocks, in epoch nanoseconds. Otherwise they advance only when a writer pauses. */

@@ -29,10 +29,10 @@ final class StorageMutants
         Mutant.of("Only the last segment of a range is forced", "durable", "journal/SegmentView.java",
             "            segment.force(position, limit);\n" +
                 "            position = endOf(segment);\n        }\n    }\n\n" +
-                "    /** Forces a range of positions, whether",
+                "    /** Rewrites and syncs a range of positions, whether",
             "            if (segment.limit() >= limit) { segment.force(position, limit); }\n" +
                 "            position = endOf(segment);\n        }\n    }\n\n" +
-                "    /** Forces a range of positions, whether"),
+                "    /** Rewrites and syncs a range of positions, whether"),
         Mutant.of("A member at FLUSHED vouches for what is written", "durability", "journal/Syncer.java",
             "return durability == Durability.WRITTEN ? tailPosition : durable.getAcquire();",
             "return tailPosition;"),
@@ -60,7 +60,7 @@ final class StorageMutants
             "        storage.forceDirectory();\n        final Identity",
             "        final Identity"),
         Mutant.of("A segment gets its name before its header is forced", "names", "journal/SegmentAllocator.java",
-            "        making.finish();\n",
+            "        unfinished.finish();\n",
             ""),
 
         // Recovery.
@@ -73,8 +73,8 @@ final class StorageMutants
             "        segments.forceAgain(",
             "        segments.force("),
         Mutant.of("The tail is cut below the durable mark", "torn or corrupt; history 35", "journal/Recovery.java",
-            "final boolean isBehindDurable = damage.position() >= durablePosition;",
-            "final boolean isBehindDurable = true;")
+            "final boolean isAfterDurable = damage.position() >= durablePosition;",
+            "final boolean isAfterDurable = true;")
             .and("if (tailPosition < durablePosition)", "if (false)"),
         Mutant.of("A header may be there before its body, though records are not forced", "torn or corrupt",
             "journal/RecordBuffer.java",
@@ -100,7 +100,7 @@ final class StorageMutants
             "isMemoryKept ? isLast && damage.isHeader() :",
             "isMemoryKept ? isLast :"),
         Mutant.of("A torn tail is not zeroed", "torn tail", "journal/JournalDirectory.java",
-            "            recovery.cutTail(isAgain);\n",
+            "            recovery.cutTail(isRewriteNeeded);\n",
             ""),
         Mutant.of("The zeros behind a cut are not forced", "torn tail", "journal/Recovery.java",
             "                segment.force(from, segment.limit());\n",
@@ -174,8 +174,8 @@ final class StorageMutants
             "        this.isBegun = !isTruncated;\n",
             "        this.isBegun = true;\n"),
         Mutant.of("A file that is used again keeps old records", "truncation; zeros", "journal/SegmentAllocator.java",
-            "        if (!making.isFilled())\n",
-            "        if (!making.isFilled() && segments.firstPosition() == 0)\n"));
+            "        if (!unfinished.isFilled())\n",
+            "        if (!unfinished.isFilled() && segments.firstPosition() == 0)\n"));
 
     private StorageMutants()
     {
