@@ -23,6 +23,7 @@ import org.agrona.CloseHelper;
 final class Segments implements AutoCloseable
 {
     /** An immutable list of the shared mappings. The syncer publishes a new one for each change. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Shared(long fromNumber, Segment... mapped)
     {
     }
