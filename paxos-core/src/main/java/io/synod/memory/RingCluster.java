@@ -7,6 +7,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.port.Inbox;
 import io.synod.protocol.Role;
+import io.synod.protocol.Slot;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
@@ -46,11 +47,7 @@ public final class RingCluster
             inboxes[i] = replicas[i].inbox();
         }
         replicas[0].campaign();
-        for (long steps = 0; !isDecidedEverywhere(1); steps++)
-        {
-            check(steps);
-            step();
-        }
+        decideThrough(Slot.FIRST);
         check(replicas[0].role() == Role.LEADER ? 0 : MAX_STEPS);
     }
 

@@ -29,18 +29,13 @@ final class MemberRole extends ReplicaPart
     private boolean isOperatorsChoice;
     private long electedNs;
 
-    MemberRole(
-        final ReplicaPart replica,
-        final Follower follower,
-        final Candidate candidate,
-        final Leader leader,
-        final DiskWatch diskWatch)
+    MemberRole(final ReplicaPart replica, final Follower follower, final Candidate candidate, final Leader leader)
     {
         super(replica);
         this.follower = follower;
         this.candidate = candidate;
         this.leader = leader;
-        this.diskWatch = diskWatch;
+        diskWatch = new DiskWatch(config.timing().diskStallLimitNs());
     }
 
     Role role()

@@ -89,8 +89,7 @@ public final class Replica extends ReplicaPart
         follower = new Follower(this);
         final Candidate candidate = new Candidate(this);
         leader = new Leader(this, restoredSlot);
-        memberRole = new MemberRole(
-            this, follower, candidate, leader, new DiskWatch(config.timing().diskStallLimitNs()));
+        memberRole = new MemberRole(this, follower, candidate, leader);
         final ReadRounds rounds =
             new ReadRounds(memberId, group, links, lease, config.timing().heartbeatIntervalNs());
         heartbeats = new Heartbeats(this, memberRole, leader, rounds, fillSource);

@@ -42,13 +42,10 @@ public final class DurabilityGate
     private long promisePosition;
     private long promiseBallot = Ballot.NONE;
 
-    /** Creates a gate for a fixed number of pending acknowledgements, which must be a power of two. */
-    public DurabilityGate(final int memberId, final int capacity, final Outbox outbox, final PromiseStream promises)
-    {
-        this(memberId, capacity, capacity, outbox, promises);
-    }
-
-    /** An empty gate that grows on demand. Both capacities are powers of two. */
+    /**
+     * Creates a gate whose number of deferred acknowledgements can grow from {@code capacity} to {@code maxCapacity},
+     * both powers of two.
+     */
     public DurabilityGate(
         final int memberId,
         final int capacity,

@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.port.Journal;
@@ -30,6 +31,8 @@ import io.synod.session.SessionTable;
 @Internal
 public final class Proposer
 {
+    private static final DirectBuffer NO_PRODUCER = new UnsafeBuffer(new byte[0]);
+
     private final Journal journal;
     private final Limits limits;
     private final Group group;
@@ -239,15 +242,7 @@ public final class Proposer
         {
             return makeEmpty(slot, EntryKind.SESSION_OPEN, timeNs);
         }
-        final int offset = journal.openBody(BatchDescriptor.OPEN_LENGTH);
-        if (offset == Journal.NO_ROOM)
-        {
-            return null;
-        }
-        journal.bodyBuffer().putLong(offset, owner, ByteOrder.LITTLE_ENDIAN);
-        make(slot, EntryKind.SESSION_OPEN, timeNs).body(journal.bodyBuffer(), offset, BatchDescriptor.OPEN_LENGTH);
-        chainSessions.onEntry(entry);
-        return entry;
+        return makeOpen(slot, owner, NO_PRODUCER, timeNs);
     }
 
     /**

@@ -30,7 +30,7 @@ final class DurabilityGateTest
     private final MemoryJournal journal = new MemoryJournal();
     private final Acceptor acceptor = new Acceptor(journal);
     private final RecordingOutbox outbox = new RecordingOutbox();
-    private final DurabilityGate gate = new DurabilityGate(1, 4, outbox, new PromiseStream(journal));
+    private final DurabilityGate gate = new DurabilityGate(1, 4, 4, outbox, new PromiseStream(journal));
 
     @Test
     void anAcceptedLeavesWhenItsRecordIsDurableAndNotBefore()

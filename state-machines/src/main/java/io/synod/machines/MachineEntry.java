@@ -19,7 +19,7 @@ final class MachineEntry
     private static final int USED = 4;
 
     final MachineName name;
-    private final ReplicatedStateMachine machine;
+    final ReplicatedStateMachine machine;
     private MachineTimers timers;
     /** Whether it has had a command or timer, or may be partly restored. */
     private volatile boolean isUsed;
@@ -96,19 +96,9 @@ final class MachineEntry
         return isUsed;
     }
 
-    boolean isShort(final ReplicatedStateMachine.Command command)
-    {
-        return machine.isShort(command);
-    }
-
     StateLimit limit()
     {
         return machine.limit();
-    }
-
-    void onQuery(final ReplicatedStateMachine.Query query, final ReplicatedStateMachine.Reply reply)
-    {
-        machine.onQuery(query, reply);
     }
 
     /** Returns false if the timer belongs to another machine. */

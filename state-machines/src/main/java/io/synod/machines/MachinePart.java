@@ -25,16 +25,6 @@ record MachinePart(long key, int marks, long[] timers, ReplicatedStateMachine.Sn
         part.finish();
     }
 
-    boolean isFrozen()
-    {
-        return snapshot.isFrozen();
-    }
-
-    void close()
-    {
-        snapshot.close();
-    }
-
     /** Skips the part of a machine that has been removed. */
     static void skip(final DataInputStream in) throws IOException
     {

@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.agrona.CloseHelper;
+
 import io.synod.ReplicatedStateMachine;
 
 /** The concatenated snapshots of all machines. */
@@ -95,31 +97,13 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
     @Override
     public boolean isFrozen()
     {
-        return parts.stream().allMatch(MachinePart::isFrozen);
+        return parts.stream().allMatch(part -> part.snapshot().isFrozen());
     }
 
     /** Closes every part, even if one throws. */
     @Override
     public void close()
     {
-        RuntimeException failure = null;
-        for (final MachinePart part : parts)
-        {
-            try
-            {
-                part.close();
-            }
-            catch (final RuntimeException ex)
-            {
-                if (failure == null)
-                {
-                    failure = ex;
-                }
-            }
-        }
-        if (failure != null)
-        {
-            throw failure;
-        }
+        CloseHelper.closeAll(parts.stream().map(MachinePart::snapshot).toList());
     }
 }

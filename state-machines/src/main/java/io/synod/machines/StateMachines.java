@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import io.synod.ReplicatedStateMachine;
@@ -79,8 +80,7 @@ public final class StateMachines implements ReplicatedStateMachine
             }
         }
         byKey.put(added.name.key, added);
-        machines = Arrays.copyOf(machines, machines.length + 1);
-        machines[machines.length - 1] = added;
+        machines = ArrayUtil.add(machines, added);
         Arrays.sort(machines, Comparator.comparingLong(hosted -> hosted.name.key));
         return this;
     }
@@ -116,8 +116,8 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public boolean isShort(final Command command)
     {
-        final MachineEntry machine = find(command.buffer(), command.offset(), command.length());
-        return machine == null || machine.isShort(addressed.wrap(command));
+        final MachineEntry entry = find(command.buffer(), command.offset(), command.length());
+        return entry == null || entry.machine.isShort(addressed.wrap(command));
     }
 
     @Override
@@ -182,14 +182,14 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
-        final MachineEntry machine = find(query.buffer(), query.offset(), query.length());
-        if (machine == null)
+        final MachineEntry entry = find(query.buffer(), query.offset(), query.length());
+        if (entry == null)
         {
             refuse(query.buffer(), query.offset(), query.length(), reply);
         }
         else
         {
-            machine.onQuery(addressed.wrap(query), reply);
+            entry.machine.onQuery(addressed.wrap(query), reply);
         }
     }
 

@@ -31,8 +31,8 @@ final class ChroniclePrerequisites
      */
     static void check()
     {
-        setIfMissing("chronicle.analytics.disable");
-        setIfMissing("chronicle.announcer.disable");
+        System.getProperties().putIfAbsent("chronicle.analytics.disable", "true");
+        System.getProperties().putIfAbsent("chronicle.announcer.disable", "true");
         final Module chronicle;
         try
         {
@@ -61,14 +61,6 @@ final class ChroniclePrerequisites
             throw new SynodException(Reason.INVALID_CONFIG,
                 "the JVM was started without flags that a MapMachine needs: add " +
                 String.join(" ", missing) + " to the command, before -jar or the main class");
-        }
-    }
-
-    private static void setIfMissing(final String property)
-    {
-        if (System.getProperty(property) == null)
-        {
-            System.setProperty(property, "true");
         }
     }
 }

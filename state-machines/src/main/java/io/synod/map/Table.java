@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 import net.openhft.chronicle.algo.hashing.LongHashFunction;
-import net.openhft.chronicle.hash.Data;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ExternalMapQueryContext;
 import net.openhft.chronicle.map.MapEntry;
@@ -116,17 +115,13 @@ final class Table implements AutoCloseable
                     entry.doRemove();
                 }
             }
+            else if (entry == null)
+            {
+                context.absentEntry().doInsert(context.wrapValueAsData(next));
+            }
             else
             {
-                final Data<byte[]> data = context.wrapValueAsData(next);
-                if (entry == null)
-                {
-                    context.absentEntry().doInsert(data);
-                }
-                else
-                {
-                    entry.doReplaceValue(data);
-                }
+                entry.doReplaceValue(context.wrapValueAsData(next));
             }
             return Versions.valueOf(stored);
         }

@@ -11,19 +11,12 @@ import java.util.Map;
 import io.synod.ReplicatedStateMachine;
 
 /** The map as it was between two commands. */
-final class TableSnapshot implements ReplicatedStateMachine.Snapshot
+record TableSnapshot(Table table, long limit, long entries) implements ReplicatedStateMachine.Snapshot
 {
     static final int FORMAT = 1;
 
-    private final Table table;
-    private final long limit;
-    private final long entries;
-
-    TableSnapshot(final Table table, final long limit, final long entries)
+    TableSnapshot
     {
-        this.table = table;
-        this.limit = limit;
-        this.entries = entries;
         table.freeze();
     }
 

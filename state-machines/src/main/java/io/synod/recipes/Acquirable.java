@@ -76,7 +76,7 @@ public class Acquirable extends StoreUser
         return Outcomes.await(acquireAsync(), Acquirable::giveBack);
     }
 
-    private static void giveBack(final HeldLock unwanted)
+    static void giveBack(final HeldLock unwanted)
     {
         Outcomes.letRun(unwanted.release());
     }
@@ -138,44 +138,21 @@ public class Acquirable extends StoreUser
     void begin(final CompletableFuture<HeldLock> held, final boolean isPatient)
     {
         // tryAcquire must not wait until the cluster is back.
-        Outcomes.then(isPatient ? Outcomes.untilKnown(store::sharedLease) : store.sharedLease(), (lease, thrown) ->
-        {
-            if (thrown != null)
-            {
-                held.completeExceptionally(thrown);
-            }
-            else if (!held.isDone())
-            {
-                join(lease, held, isPatient);
-            }
-        });
+        Outcomes.then(isPatient ? Outcomes.untilKnown(store::sharedLease) : store.sharedLease(),
+            lease -> join(lease, held, isPatient), held::completeExceptionally);
     }
 
     private void join(final HeldLease lease, final CompletableFuture<HeldLock> held, final boolean isPatient)
     {
-        final Waiter waiter = new Waiter(store, prefix, lease, kind + " " + lease.newName() + " " + label, awaited);
-        if (!isPatient)
+        if (held.isDone())
         {
-            waiter.beImpatient();
+            return;
         }
-        Outcomes.then(held, (lock, thrown) ->
-        {
-            if (thrown != null)
-            {
-                Outcomes.letRun(waiter.leave());
-            }
-        });
-        Outcomes.then(waiter.turn, (turn, thrown) ->
-        {
-            if (thrown != null)
-            {
-                end(waiter.isLeaving(), held, isPatient, thrown);
-            }
-            else if (!held.complete(new HeldLock(waiter)))
-            {
-                Outcomes.letRun(waiter.leave());
-            }
-        });
+        final Waiter waiter =
+            new Waiter(store, prefix, lease, kind + " " + lease.newName() + " " + label, awaited, isPatient);
+        Outcomes.onFailure(held, thrown -> Outcomes.letRun(waiter.leave()));
+        Outcomes.then(waiter.turn, nothing -> Outcomes.complete(held, new HeldLock(waiter), Acquirable::giveBack),
+            thrown -> end(waiter.isLeaving(), held, isPatient, thrown));
         if (!held.isDone() && !waiter.turn.isDone())
         {
             waiter.join();

@@ -51,31 +51,13 @@ final class BarrierParty extends StoreUser implements WatchListener
         Outcomes.then(passed, (revision, thrown) -> leave());
         keys.start();
         // A party that joins before it has read the keys could miss that the barrier has opened.
-        Outcomes.then(keys.started(), (nothing, thrown) -> joinUnless(thrown));
+        Outcomes.then(keys.started(), nothing -> join(), passed::completeExceptionally);
         return passed;
-    }
-
-    private void joinUnless(final Throwable thrown)
-    {
-        if (thrown == null)
-        {
-            join();
-        }
-        else
-        {
-            passed.completeExceptionally(thrown);
-        }
     }
 
     private void join()
     {
-        Outcomes.then(Outcomes.withLease(store, this::join), (nothing, thrown) ->
-        {
-            if (thrown != null)
-            {
-                passed.completeExceptionally(thrown);
-            }
-        });
+        Outcomes.onFailure(Outcomes.withLease(store, this::join), passed::completeExceptionally);
     }
 
     private CompletableFuture<Void> join(final HeldLease lease)

@@ -28,26 +28,4 @@ final class Callers
     {
         return inside.contains(Thread.currentThread());
     }
-
-    /**
-     * Calls user code without letting it keep others from being called. Whatever it throws, even an error, goes to the
-     * thread's uncaught exception handler, which by default prints it.
-     */
-    static void callSafely(final Runnable code)
-    {
-        try
-        {
-            code.run();
-        }
-        catch (final Throwable ex)
-        {
-            report(ex);
-        }
-    }
-
-    static void report(final Throwable thrown)
-    {
-        final Thread thread = Thread.currentThread();
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
-    }
 }

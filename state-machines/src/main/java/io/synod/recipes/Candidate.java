@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.failure.Reason;
 import io.synod.store.Store;
 import io.synod.support.Causes;
+import io.synod.support.Uncaught;
 
 /**
  * A process that takes part in a {@link LeaderElection}, until it is closed. After it has lost the leadership, it
@@ -91,13 +92,7 @@ public final class Candidate implements AutoCloseable
     {
         if (!isClosed)
         {
-            Outcomes.then(Outcomes.pause(store, pauseMs), (nothing, closed) ->
-            {
-                if (closed == null)
-                {
-                    run();
-                }
-            });
+            Outcomes.then(Outcomes.pause(store, pauseMs), nothing -> run(), Outcomes::forget);
         }
     }
 
@@ -157,7 +152,7 @@ public final class Candidate implements AutoCloseable
     {
         calls = calls.handleAsync((nothing, thrown) ->
         {
-            Callers.callSafely(task);
+            Uncaught.runAndReport(task);
             return null;
         }, store.listeners());
     }

@@ -14,6 +14,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.store.TxnResult;
+import io.synod.support.Uncaught;
 
 /**
  * A value that processes on different machines share, like an {@code AtomicReference} between threads:
@@ -131,6 +132,6 @@ public final class DistributedRegister
         Objects.requireNonNull(listener, "listener must not be null");
         return LiveKeys.of(store, KeyRange.of(key), changes ->
             changes.forEach(change -> change.now().ifPresent(value ->
-                Callers.callSafely(() -> listener.accept(value)))));
+                Uncaught.runAndReport(() -> listener.accept(value)))));
     }
 }

@@ -21,17 +21,8 @@ final class EtcdAcquirable extends Acquirable
     @Override
     void begin(final CompletableFuture<HeldLock> held, final boolean isPatient)
     {
-        Outcomes.then(isPatient ? Outcomes.untilKnown(this::lease) : lease(), (lease, thrown) ->
-        {
-            if (thrown == null)
-            {
-                join(new EtcdWaiter(store, prefix, lease), held, isPatient);
-            }
-            else
-            {
-                held.completeExceptionally(thrown);
-            }
-        });
+        Outcomes.then(isPatient ? Outcomes.untilKnown(this::lease) : lease(),
+            lease -> join(new EtcdWaiter(store, prefix, lease), held, isPatient), held::completeExceptionally);
     }
 
     private CompletableFuture<HeldLease> lease()
@@ -41,28 +32,17 @@ final class EtcdAcquirable extends Acquirable
 
     private void join(final EtcdWaiter waiter, final CompletableFuture<HeldLock> held, final boolean isPatient)
     {
-        Outcomes.then(held, (lock, thrown) ->
-        {
-            if (thrown != null)
-            {
-                Outcomes.letRun(waiter.leave());
-            }
-        });
+        Outcomes.onFailure(held, thrown -> Outcomes.letRun(waiter.leave()));
         if (held.isDone())
         {
             return;
         }
-        Outcomes.then(waiter.join(value, isPatient), (nothing, thrown) ->
-        {
-            if (thrown != null)
+        Outcomes.then(waiter.join(value, isPatient),
+            nothing -> Outcomes.complete(held, new HeldLock(waiter), Acquirable::giveBack),
+            thrown ->
             {
                 Outcomes.letRun(waiter.leave());
                 end(!isPatient, held, isPatient, thrown);
-            }
-            else if (!held.complete(new HeldLock(waiter)))
-            {
-                Outcomes.letRun(waiter.leave());
-            }
-        });
+            });
     }
 }

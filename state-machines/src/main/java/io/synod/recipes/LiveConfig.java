@@ -22,6 +22,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
+import io.synod.support.Uncaught;
 
 /**
  * Configuration that processes on different machines share, with changes reaching all of them within moments:
@@ -135,7 +136,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
 
     private void notifyListener(final Consumer<Map<String, String>> listener)
     {
-        Callers.callSafely(() -> listener.accept(texts));
+        Uncaught.runAndReport(() -> listener.accept(texts));
     }
 
     private void save()
@@ -189,17 +190,6 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         }
     }
 
-    private Map<String, String> known()
-    {
-        if (texts == null)
-        {
-            throw new SynodException(Reason.UNREACHABLE,
-                prefix + " is not available yet: the cluster has not responded, and " +
-                "there is no local copy. Call awaitConnected first");
-        }
-        return own.all();
-    }
-
     /**
      * Reads a value from local memory.
      *
@@ -209,7 +199,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     public Optional<String> get(final String key)
     {
         final String mine = own.all().get(Objects.requireNonNull(key, "key must not be null"));
-        return Optional.ofNullable(mine == null ? known().get(key) : mine);
+        return Optional.ofNullable(mine == null ? all().get(key) : mine);
     }
 
     /**
@@ -219,7 +209,13 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
      */
     public Map<String, String> all()
     {
-        return known();
+        if (texts == null)
+        {
+            throw new SynodException(Reason.UNREACHABLE,
+                prefix + " is not available yet: the cluster has not responded, and " +
+                "there is no local copy. Call awaitConnected first");
+        }
+        return own.all();
     }
 
     /**
@@ -295,7 +291,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
      */
     public Duration age()
     {
-        known();
+        all();
         return freshness.age();
     }
 

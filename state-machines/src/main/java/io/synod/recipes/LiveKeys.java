@@ -25,6 +25,7 @@ import io.synod.store.ReadResult;
 import io.synod.store.Store;
 import io.synod.store.Watch;
 import io.synod.store.WatchListener;
+import io.synod.support.Uncaught;
 
 /**
  * An in-memory copy of a range of keys that is kept up to date:
@@ -94,25 +95,18 @@ public final class LiveKeys implements AutoCloseable
     private void start(final boolean wasReplaced)
     {
         final long askedNs = store.clock().nanoTime();
-        Outcomes.then(store.read(Op.list(range), Consistency.LINEARIZABLE), (found, thrown) ->
+        Outcomes.then(store.read(Op.list(range), Consistency.LINEARIZABLE), found -> begin(found, askedNs), thrown ->
         {
-            if (thrown == null)
+            started.completeExceptionally(thrown);
+            final Reason reason = SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(null);
+            final boolean isReplaced = reason == Reason.CLUSTER_REPLACED;
+            if (reason == Reason.NO_SUCH_LOG || isReplaced && wasReplaced)
             {
-                begin(found, askedNs);
+                end(thrown);
             }
             else
             {
-                started.completeExceptionally(thrown);
-                final Reason reason = SynodException.failureOf(thrown).map(SynodFailure::reason).orElse(null);
-                final boolean isReplaced = reason == Reason.CLUSTER_REPLACED;
-                if (reason == Reason.NO_SUCH_LOG || isReplaced && wasReplaced)
-                {
-                    end(thrown);
-                }
-                else
-                {
-                    Outcomes.later(store, () -> start(isReplaced), this::end);
-                }
+                Outcomes.later(store, () -> start(isReplaced), this::end);
             }
         });
     }
@@ -170,18 +164,11 @@ public final class LiveKeys implements AutoCloseable
             next = store.watch(range, fromRevision, this::onChanges);
             watch = next;
         }
-        Outcomes.then(next.end(), (nothing, thrown) ->
+        // A watch ends without an error only if this object or the store has closed it.
+        Outcomes.then(next.end(), nothing -> end(Outcomes.closed()), thrown ->
         {
-            if (thrown == null)
-            {
-                // Closed by this object, or by the store.
-                end(Outcomes.closed());
-            }
-            else
-            {
-                forgetWatch();
-                start();
-            }
+            forgetWatch();
+            start();
         });
     }
 
@@ -235,7 +222,7 @@ public final class LiveKeys implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            Callers.report(ex);
+            Uncaught.report(ex);
             if (hearsOfTheEnd())
             {
                 // The listener gets onEnd, and can start again.
@@ -267,7 +254,7 @@ public final class LiveKeys implements AutoCloseable
         if (stop())
         {
             started.completeExceptionally(why);
-            Callers.callSafely(() -> listener.onEnd(why));
+            Uncaught.runAndReport(() -> listener.onEnd(why));
         }
     }
 

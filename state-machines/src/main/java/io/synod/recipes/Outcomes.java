@@ -51,6 +51,37 @@ final class Outcomes
         stage.whenComplete((result, thrown) -> next.accept(result, Causes.unwrap(thrown)));
     }
 
+    /** Calls {@code onResult} with the result of a stage, or {@code onFailure} with its unwrapped exception. */
+    static <T> void then(
+        final CompletionStage<T> stage, final Consumer<? super T> onResult, final Consumer<Throwable> onFailure)
+    {
+        then(stage, (result, thrown) ->
+        {
+            if (thrown == null)
+            {
+                onResult.accept(result);
+            }
+            else
+            {
+                onFailure.accept(thrown);
+            }
+        });
+    }
+
+    static void onFailure(final CompletionStage<?> stage, final Consumer<Throwable> action)
+    {
+        then(stage, Outcomes::forget, action);
+    }
+
+    /** Completes a future, or passes the result to {@code giveBack} if the future is already done or cancelled. */
+    static <T> void complete(final CompletableFuture<T> future, final T result, final Consumer<? super T> giveBack)
+    {
+        if (!future.complete(result))
+        {
+            giveBack.accept(result);
+        }
+    }
+
     /** Marks a future whose result is not needed, and which may fail. */
     static void letRun(final CompletionStage<?> stage)
     {
@@ -95,13 +126,7 @@ final class Outcomes
     {
         if (!future.cancel(false))
         {
-            then(future, (late, thrown) ->
-            {
-                if (thrown == null)
-                {
-                    giveBack.accept(late);
-                }
-            });
+            then(future, giveBack, Outcomes::forget);
         }
     }
 
@@ -195,17 +220,7 @@ final class Outcomes
     /** Runs a task after the retry delay, or calls {@code onClosed} if the store was closed. */
     static void later(final Store store, final Runnable task, final Consumer<Throwable> onClosed)
     {
-        then(pause(store), (nothing, closed) ->
-        {
-            if (closed == null)
-            {
-                task.run();
-            }
-            else
-            {
-                onClosed.accept(closed);
-            }
-        });
+        then(pause(store), nothing -> task.run(), onClosed);
     }
 
     static IllegalStateException closed()

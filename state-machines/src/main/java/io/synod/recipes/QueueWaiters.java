@@ -49,23 +49,16 @@ final class QueueWaiters implements WatchListener
                 wake(1);
                 return;
             }
-            Outcomes.then(attempt.get(), (got, thrown) ->
-            {
-                if (thrown != null)
-                {
-                    wanted.completeExceptionally(thrown);
-                    // The element that woke this caller may still be there.
-                    Outcomes.then(Outcomes.pause(store), (nothing, closed) -> wake(1));
-                }
-                else if (got.element().isEmpty())
-                {
-                    await(this, got.revision());
-                }
-                else if (!wanted.complete(got.element().get()))
-                {
-                    giveBack.accept(got.element().get());
-                }
-            });
+            Outcomes.then(attempt.get(), got -> got.element().ifPresentOrElse(
+                element -> Outcomes.complete(wanted, element, giveBack),
+                () -> await(this, got.revision())), this::onFailure);
+        }
+
+        private void onFailure(final Throwable thrown)
+        {
+            wanted.completeExceptionally(thrown);
+            // The element that woke this caller may still be there.
+            Outcomes.then(Outcomes.pause(store), (nothing, closed) -> wake(1));
         }
     }
 

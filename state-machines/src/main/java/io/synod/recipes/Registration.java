@@ -30,26 +30,16 @@ public final class Registration implements AutoCloseable
     /** Registers the address. The future completes when others can see it; cancelling it unregisters. */
     CompletableFuture<Registration> begin()
     {
-        Outcomes.then(registered, (mine, thrown) ->
-        {
-            if (thrown != null)
-            {
-                Outcomes.letRun(unregister());
-            }
-        });
+        Outcomes.onFailure(registered, thrown -> Outcomes.letRun(unregister()));
         register();
         return registered;
     }
 
     private void register()
     {
-        Outcomes.then(Outcomes.withLease(store, this::put), (put, thrown) ->
+        Outcomes.then(Outcomes.withLease(store, this::put), this::onPut, thrown ->
         {
-            if (thrown == null)
-            {
-                onPut(put);
-            }
-            else if (!registered.completeExceptionally(thrown))
+            if (!registered.completeExceptionally(thrown))
             {
                 Outcomes.then(Outcomes.pause(store), (nothing, closed) -> registerAgain());
             }

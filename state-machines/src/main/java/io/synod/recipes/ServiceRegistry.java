@@ -11,6 +11,7 @@ import io.synod.store.Change;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
 import io.synod.store.Store;
+import io.synod.support.Uncaught;
 
 /**
  * The addresses at which a service can be reached:
@@ -103,11 +104,11 @@ public final class ServiceRegistry extends StoreUser
             {
                 if (change.isDeleted())
                 {
-                    Callers.callSafely(() -> onGo.accept(addressIn(change.key())));
+                    Uncaught.runAndReport(() -> onGo.accept(addressIn(change.key())));
                 }
                 else if (change.before().isEmpty())
                 {
-                    Callers.callSafely(() -> onCome.accept(addressIn(change.key())));
+                    Uncaught.runAndReport(() -> onCome.accept(addressIn(change.key())));
                 }
             }
         });

@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.synod.store.Store;
+import io.synod.support.Daemon;
+import io.synod.support.Uncaught;
 
 /**
  * Runs a job on one process of a pool at a time. Another one takes over if that process dies or is cut off from the
@@ -126,8 +128,7 @@ public final class SingletonJob implements AutoCloseable
 
     private void begin(final HeldLock leadership)
     {
-        final Thread thread = new Thread(() -> callers.call(() -> run(leadership)), "synod-job-" + name);
-        thread.setDaemon(true);
+        final Thread thread = new Daemon("synod-job-" + name).newThread(() -> callers.call(() -> run(leadership)));
         worker.set(thread);
         thread.start();
     }
@@ -145,7 +146,7 @@ public final class SingletonJob implements AutoCloseable
         catch (final Throwable ex)
         {
             onFailure();
-            Callers.report(ex);
+            Uncaught.report(ex);
         }
         finally
         {
@@ -163,14 +164,7 @@ public final class SingletonJob implements AutoCloseable
             {
                 thread.interrupt();
             }
-            try
-            {
-                thread.join(PATIENCE_MS);
-            }
-            catch (final InterruptedException ex)
-            {
-                Thread.currentThread().interrupt();
-            }
+            Daemon.join(thread, PATIENCE_MS);
         }
     }
 

@@ -115,17 +115,8 @@ public final class UniqueNames extends StoreUser
         Objects.requireNonNull(name, "name must not be null");
         Objects.requireNonNull(owner, "owner must not be null");
         final CompletableFuture<Optional<HeldName>> held = new CompletableFuture<>();
-        Outcomes.then(Outcomes.withLease(store, lease -> hold(name, owner, lease)), (found, thrown) ->
-        {
-            if (thrown != null)
-            {
-                held.completeExceptionally(thrown);
-            }
-            else if (!held.complete(found))
-            {
-                giveBack(found);
-            }
-        });
+        Outcomes.then(Outcomes.withLease(store, lease -> hold(name, owner, lease)),
+            found -> Outcomes.complete(held, found, UniqueNames::giveBack), held::completeExceptionally);
         return held;
     }
 

@@ -38,7 +38,8 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private final Runnable onLost = this::onLost;
-    private boolean isImpatient;
+    /** If false, this waiter leaves immediately when it would have to wait. */
+    private final boolean isPatient;
     // The fields below are guarded by this object. Futures are completed outside the lock: callbacks may block.
     private KeyValue mine;
     private Watch watch;
@@ -55,19 +56,15 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         final String prefix,
         final HeldLease lease,
         final String value,
-        final UnaryOperator<List<KeyValue>> awaited)
+        final UnaryOperator<List<KeyValue>> awaited,
+        final boolean isPatient)
     {
         super(store, prefix);
         this.lease = lease;
         this.value = value;
         this.awaited = awaited;
+        this.isPatient = isPatient;
         lease.addListener(onLost);
-    }
-
-    /** Makes this waiter leave immediately if it would have to wait. */
-    void beImpatient()
-    {
-        isImpatient = true;
     }
 
     /** Also completes if the lock will never be granted. */
@@ -99,16 +96,17 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     {
         Outcomes.then(store.commit(Txn.of(
             Op.put(prefix, Outcomes.bytes(value)).withLease(lease).inOrder(),
-            Op.list(KeyRange.prefix(prefix)))), this::onJoined);
+            Op.list(KeyRange.prefix(prefix)))), this::onJoined, this::onJoinFailed);
     }
 
-    private void onJoined(final TxnResult result, final Throwable why)
+    private void onJoined(final TxnResult result)
     {
-        if (why == null)
-        {
-            take(result.results().get(0).key().orElseThrow(), result.results().get(1).keys(), result.revision());
-        }
-        else if (why instanceof UnknownOutcomeException ||
+        take(result.results().get(0).key().orElseThrow(), result.results().get(1).keys(), result.revision());
+    }
+
+    private void onJoinFailed(final Throwable why)
+    {
+        if (why instanceof UnknownOutcomeException ||
             why instanceof StoreException refused && refused.refusal() == Refusal.ANSWER_TOO_LONG)
         {
             look();
@@ -122,13 +120,8 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     /** Finds out whether this waiter has its key, and who is ahead. */
     private void look()
     {
-        Outcomes.then(store.read(Op.list(throughMine()), Consistency.LINEARIZABLE), (found, thrown) ->
+        Outcomes.then(store.read(Op.list(throughMine()), Consistency.LINEARIZABLE), found ->
         {
-            if (thrown != null)
-            {
-                again(this::look, thrown);
-                return;
-            }
             final KeyValue key = found.keys().stream()
                 .filter(any -> any.lease() == lease.id() && any.text().equals(value)).findFirst().orElse(null);
             if (key == null)
@@ -139,7 +132,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
             {
                 take(key, found.keys(), found.revision());
             }
-        });
+        }, thrown -> again(this::look, thrown));
     }
 
     /** No key can be inserted before this waiter's: keys sort in the order in which they were put. */
@@ -192,7 +185,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         {
             mine = key;
             isUnwanted = isLeaving;
-            if (!isUnwanted && !before.isEmpty() && !isImpatient)
+            if (!isUnwanted && !before.isEmpty() && isPatient)
             {
                 isNext = before.size() == ahead.size();
                 final String last = isNext ? key.key() : before.get(before.size() - 1).key();
@@ -207,7 +200,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         {
             begin();
         }
-        else if (isImpatient)
+        else if (!isPatient)
         {
             Outcomes.letRun(leave());
         }
@@ -318,16 +311,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         {
             key = mine.key();
         }
-        Outcomes.then(store.commitWithoutResult(Txn.of(Op.delete(key))), (nothing, thrown) ->
-        {
-            if (thrown == null)
-            {
-                onLeft();
-            }
-            else
-            {
-                again(this::delete, thrown);
-            }
-        });
+        Outcomes.then(store.commitWithoutResult(Txn.of(Op.delete(key))),
+            nothing -> onLeft(), thrown -> again(this::delete, thrown));
     }
 }

@@ -3,6 +3,7 @@ package io.synod.recipes;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -31,7 +32,7 @@ public final class WorkAllocation implements AutoCloseable
     /** Null for a partition that goes to another worker. Guarded by this object, like the fields below. */
     private final List<Candidate> candidates;
     /** For each partition, completes when the listener has been notified that this worker no longer owns it. */
-    private final List<CompletableFuture<Void>> left = new ArrayList<>();
+    private final List<CompletableFuture<Void>> left;
     private final TreeSet<String> workers = new TreeSet<>();
     private LiveKeys others;
     private Registration registration;
@@ -44,12 +45,8 @@ public final class WorkAllocation implements AutoCloseable
         this.name = name;
         this.worker = worker;
         this.listener = listener;
-        candidates = new ArrayList<>();
-        for (int i = 0; i < partitions; i++)
-        {
-            candidates.add(null);
-            left.add(CompletableFuture.completedFuture(null));
-        }
+        candidates = new ArrayList<>(Collections.nCopies(partitions, null));
+        left = new ArrayList<>(Collections.nCopies(partitions, CompletableFuture.completedFuture(null)));
     }
 
     /**

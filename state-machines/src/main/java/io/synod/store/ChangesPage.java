@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,11 +14,6 @@ record ChangesPage(long revision, List<Change> changes, long nextRevision, int n
     static ChangesPage read(final long revision, final MessageReader in)
     {
         in.readLong();
-        final List<Change> changes = new ArrayList<>();
-        for (int left = in.readCount(MIN_LENGTH); left > 0; left--)
-        {
-            changes.add(Change.read(in));
-        }
-        return new ChangesPage(revision, changes, in.readLong(), in.readInt());
+        return new ChangesPage(revision, in.readList(MIN_LENGTH, Change::read), in.readLong(), in.readInt());
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-import java.util.List;
-
 /** Estimates a command's cost in time and heap from its bytes alone. */
 final class CommandCost
 {
@@ -52,23 +50,13 @@ final class CommandCost
         try
         {
             final int kind = Request.readInnerKind(in);
-            return kind == Request.GRANT || kind == Op.TXN && puts(Txn.read(in, 1));
+            // Check both branches, because the one that runs depends on the state when the command is applied.
+            return kind == Request.GRANT ||
+                kind == Op.TXN && Txn.read(in, 1).everyStep().anyMatch(op -> op instanceof Put || op instanceof Add);
         }
         catch (final MalformedMessageException ex)
         {
             return false;
         }
-    }
-
-    /** Checks both branches, because the one that runs depends on the state when the command is applied. */
-    private static boolean puts(final Txn txn)
-    {
-        return puts(txn.steps(true)) || puts(txn.steps(false));
-    }
-
-    private static boolean puts(final List<Op> steps)
-    {
-        return steps.stream().anyMatch(step ->
-            step instanceof Put || step instanceof Add || step instanceof Txn inside && puts(inside));
     }
 }

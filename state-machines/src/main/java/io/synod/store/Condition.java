@@ -4,6 +4,7 @@ package io.synod.store;
 import java.util.Arrays;
 import java.util.Objects;
 
+import io.synod.store.engine.Version;
 import io.synod.support.FieldWriter;
 
 /** A condition of a {@link Txn}, on one key or on every key of a range. */
@@ -117,17 +118,16 @@ public final class Condition
     }
 
     /** Whether it holds for a key that exists. */
-    boolean isMet(
-        final byte[] actual, final long version, final long created, final long revision, final long lease)
+    boolean isMet(final Version key)
     {
-        return switch (property)
+        return relation.isMet(switch (property)
         {
-            case VALUE -> relation.isMet(Arrays.compareUnsigned(actual, value));
-            case VERSION -> relation.isMet(Long.compare(version, number));
-            case CREATED -> relation.isMet(Long.compare(created, number));
-            case REVISION -> relation.isMet(Long.compare(revision, number));
-            default -> relation.isMet(Long.compare(lease, number));
-        };
+            case VALUE -> Arrays.compareUnsigned(key.value(), value);
+            case VERSION -> Long.compare(key.number(), number);
+            case CREATED -> Long.compare(key.created(), number);
+            case REVISION -> Long.compare(key.revision(), number);
+            case LEASE -> Long.compare(key.lease(), number);
+        });
     }
 
     boolean isMetWithoutKey()

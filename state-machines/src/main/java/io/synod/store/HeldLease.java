@@ -9,6 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.synod.support.Uncaught;
+
 /**
  * A lease that this process holds and keeps alive: {@link Store#sharedLease} and {@link Store#newLease}. Keys that were
  * put with it are deleted when it ends.
@@ -109,20 +111,8 @@ public final class HeldLease implements AutoCloseable
     void onLost()
     {
         lost.complete(null);
-        List.copyOf(listeners).stream().filter(listeners::remove).forEach(HeldLease::callSafely);
-    }
-
-    /** A listener that throws must not keep others from being called, nor other leases from being renewed. */
-    private static void callSafely(final Runnable listener)
-    {
-        try
-        {
-            listener.run();
-        }
-        catch (final Throwable ex)
-        {
-            Uncaught.report(ex);
-        }
+        // A listener that throws must not keep others from being called, nor other leases from being renewed.
+        List.copyOf(listeners).stream().filter(listeners::remove).forEach(Uncaught::runAndReport);
     }
 
     /** Ends the lease, which deletes its keys. */

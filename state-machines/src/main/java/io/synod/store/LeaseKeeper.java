@@ -218,12 +218,7 @@ final class LeaseKeeper
     /** Reads, for each lease in the renewal, whether it still exists. */
     private static List<Boolean> readAlive(final long revision, final MessageReader in)
     {
-        final List<Boolean> alive = new ArrayList<>();
-        for (int left = in.readCount(Long.BYTES); left > 0; left--)
-        {
-            alive.add(in.readLong() != 0);
-        }
-        return alive;
+        return in.readList(Long.BYTES, item -> item.readLong() != 0);
     }
 
     /** If the renewal failed, it is retried for as long as the leases are held. */

@@ -2,7 +2,6 @@
 package io.synod.store;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,11 +21,6 @@ public record LeaseStatus(long id, Duration ttl, Duration left, List<byte[]> key
         in.readLong();
         final Duration ttl = Duration.ofNanos(in.readLong());
         final Duration left = Duration.ofNanos(in.readLong());
-        final List<byte[]> keys = new ArrayList<>();
-        for (int count = in.readCount(MIN_LENGTH); count > 0; count--)
-        {
-            keys.add(in.readBytes());
-        }
-        return new LeaseStatus(id, ttl, left, List.copyOf(keys));
+        return new LeaseStatus(id, ttl, left, List.copyOf(in.readList(MIN_LENGTH, MessageReader::readBytes)));
     }
 }

@@ -92,13 +92,8 @@ public final class LeaseTable
         return log.query(Request.of(Request.LEASES, from), Consistency.LINEARIZABLE, (revision, in) ->
         {
             in.readLong();
-            final int count = in.readCount(Long.BYTES);
-            for (int i = 0; i < count; i++)
-            {
-                found.add(in.readLong());
-            }
-            return count;
-        }).thenCompose(count -> count == 0 || found.get(found.size() - 1) == Long.MAX_VALUE ?
+            return found.addAll(in.readList(Long.BYTES, MessageReader::readLong));
+        }).thenCompose(hasAdded -> !hasAdded || found.get(found.size() - 1) == Long.MAX_VALUE ?
             CompletableFuture.completedFuture(List.copyOf(found)) : numbers(found.get(found.size() - 1) + 1, found));
     }
 }

@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -75,5 +76,17 @@ final class MessageReader extends BoundedReader
             throw new MalformedMessageException(count + " items do not fit into " + remaining() + " bytes");
         }
         return count;
+    }
+
+    /** Reads a count and that many items, each at least {@code leastLength} bytes long. */
+    <T> List<T> readList(final int leastLength, final Function<MessageReader, T> readItem)
+    {
+        final int count = readCount(leastLength);
+        final List<T> items = new ArrayList<>(count);
+        for (int i = 0; i < count; i++)
+        {
+            items.add(readItem.apply(this));
+        }
+        return items;
     }
 }

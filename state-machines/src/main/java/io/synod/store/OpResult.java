@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,18 +15,14 @@ public final class OpResult
     private final List<KeyValue> keys;
     private final List<OpResult> results;
 
-    private OpResult(
-        final boolean succeeded,
-        final long count,
-        final boolean hasMore,
-        final List<KeyValue> keys,
-        final List<OpResult> results)
+    /** Decodes a result. */
+    OpResult(final MessageReader in)
     {
-        this.succeeded = succeeded;
-        this.count = count;
-        this.hasMore = hasMore;
-        this.keys = keys;
-        this.results = results;
+        succeeded = in.readBoolean();
+        hasMore = in.readBoolean();
+        count = in.readLong();
+        keys = List.copyOf(in.readList(MIN_LENGTH, KeyValue::read));
+        results = List.copyOf(in.readList(MIN_LENGTH, OpResult::new));
     }
 
     /** False if the step was a nested transaction whose conditions did not hold, or an {@link Op#add} that failed. */
@@ -64,23 +59,5 @@ public final class OpResult
     public List<OpResult> results()
     {
         return results;
-    }
-
-    static OpResult read(final MessageReader in)
-    {
-        final boolean succeeded = in.readBoolean();
-        final boolean hasMore = in.readBoolean();
-        final long count = in.readLong();
-        final List<KeyValue> keys = new ArrayList<>();
-        for (int left = in.readCount(MIN_LENGTH); left > 0; left--)
-        {
-            keys.add(KeyValue.read(in));
-        }
-        final List<OpResult> results = new ArrayList<>();
-        for (int left = in.readCount(MIN_LENGTH); left > 0; left--)
-        {
-            results.add(read(in));
-        }
-        return new OpResult(succeeded, count, hasMore, List.copyOf(keys), List.copyOf(results));
     }
 }

@@ -47,7 +47,7 @@ final class PrefixRule
             final int kind = in.readByte();
             switch (kind)
             {
-                case Op.TXN -> add(Txn.read(in, 1), used);
+                case Op.TXN -> Txn.read(in, 1).everyStep().forEach(step -> add(step, used));
                 case Op.READ -> used.add(Read.read(in).range);
                 case Request.VALUE -> used.add(KeyRange.of(in.readBytes()));
                 case Request.CHANGES ->
@@ -91,18 +91,11 @@ final class PrefixRule
         return new UnsafeBuffer(Request.noRight(why));
     }
 
-    private static void add(final Txn txn, final List<KeyRange> used)
-    {
-        txn.conditions.forEach(condition -> used.add(condition.range));
-        txn.steps(true).forEach(step -> add(step, used));
-        txn.steps(false).forEach(step -> add(step, used));
-    }
-
     private static void add(final Op step, final List<KeyRange> used)
     {
         if (step instanceof Txn inside)
         {
-            add(inside, used);
+            inside.conditions.forEach(condition -> used.add(condition.range));
         }
         else
         {

@@ -9,7 +9,7 @@ record ReadPage(long revision, List<KeyValue> keys, long count, KeyRange rest)
     static ReadPage read(final Read read, final long revision, final MessageReader in)
     {
         in.readLong();
-        final OpResult result = OpResult.read(in);
+        final OpResult result = new OpResult(in);
         final byte[] next = in.readBytesOrNull();
         return new ReadPage(read.revision == 0 ? revision : read.revision, result.keys(), result.count(),
             next == null ? null : KeyRange.between(next, read.range.limit));

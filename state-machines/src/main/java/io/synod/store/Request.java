@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import org.agrona.DirectBuffer;
@@ -56,14 +55,12 @@ final class Request
 
     private static FieldWriter begin(final int kind)
     {
-        final FieldWriter out = new FieldWriter(Integer.MAX_VALUE);
-        out.writeByte(kind);
-        return out;
+        return new FieldWriter().writeByte(kind);
     }
 
     static byte[] of(final Op op)
     {
-        final FieldWriter out = new FieldWriter(Integer.MAX_VALUE);
+        final FieldWriter out = new FieldWriter();
         op.write(out);
         return out.toBytes();
     }
@@ -74,69 +71,45 @@ final class Request
      */
     static byte[] lease(final long id, final byte[] behind)
     {
-        final FieldWriter out = begin(LEASE);
-        out.writeLong(id);
-        if (behind != null)
-        {
-            out.writeBytes(behind);
-        }
-        return out.toBytes();
+        return behind == null ? of(LEASE, id) : begin(LEASE).writeLong(id).writeBytes(behind).toBytes();
     }
 
     /** Asks for the rest of a value that exceeds one response. */
     static byte[] value(final KeyValue key)
     {
-        final FieldWriter out = begin(VALUE);
-        out.writeBytes(key.keyBytes());
-        out.writeLong(key.revision());
-        out.writeLong(key.version());
-        out.writeInt(key.value().length);
-        return out.toBytes();
+        return begin(VALUE).writeBytes(key.keyBytes()).writeLong(key.revision()).writeLong(key.version())
+            .writeInt(key.value().length).toBytes();
     }
 
     /** Encodes a request whose only field is a number. */
     static byte[] of(final int kind, final long number)
     {
-        final FieldWriter out = begin(kind);
-        out.writeLong(number);
-        return out.toBytes();
+        return begin(kind).writeLong(number).toBytes();
     }
 
     static byte[] grant(final long id, final long ttlNs)
     {
-        final FieldWriter out = begin(GRANT);
-        out.writeLong(id);
-        out.writeLong(ttlNs);
-        return out.toBytes();
+        return begin(GRANT).writeLong(id).writeLong(ttlNs).toBytes();
     }
 
     static byte[] noRoom(final long used, final long limit)
     {
-        final FieldWriter out = begin(NO_ROOM);
-        out.writeLong(used);
-        out.writeLong(limit);
-        return out.toBytes();
+        return begin(NO_ROOM).writeLong(used).writeLong(limit).toBytes();
     }
 
     static byte[] replaceUsers(final byte[] next)
     {
-        final FieldWriter out = begin(REPLACE_USERS);
-        out.writeBytes(next);
-        return out.toBytes();
+        return begin(REPLACE_USERS).writeBytes(next).toBytes();
     }
 
     static byte[] noRight(final String why)
     {
-        final FieldWriter out = begin(NO_RIGHT);
-        out.writeText(why);
-        return out.toBytes();
+        return begin(NO_RIGHT).writeText(why).toBytes();
     }
 
     static byte[] below(final String prefix, final DirectBuffer request, final int offset, final int length)
     {
-        final FieldWriter out = begin(BELOW);
-        out.writeText(prefix);
-        return wrap(out, request, offset, length);
+        return wrap(begin(BELOW).writeText(prefix), request, offset, length);
     }
 
     static byte[] ofTenant(final Tenant tenant, final DirectBuffer request, final int offset, final int length)
@@ -169,40 +142,24 @@ final class Request
 
     static byte[] limit(final int memberId, final long limit)
     {
-        final FieldWriter out = begin(LIMIT);
-        out.writeInt(memberId);
-        out.writeLong(limit);
-        return out.toBytes();
+        return begin(LIMIT).writeInt(memberId).writeLong(limit).toBytes();
     }
 
     static byte[] renew(final List<Long> ids)
     {
-        final FieldWriter out = begin(RENEW);
-        out.writeInt(ids.size());
-        ids.forEach(out::writeLong);
-        return out.toBytes();
+        return begin(RENEW).writeAll(ids, (id, out) -> out.writeLong(id)).toBytes();
     }
 
     static byte[] changes(
         final long fromRevision, final int fromPart, final boolean hasOld, final List<KeyRange> ranges)
     {
-        final FieldWriter out = begin(CHANGES);
-        out.writeLong(fromRevision);
-        out.writeInt(fromPart);
-        out.writeBoolean(hasOld);
-        out.writeInt(ranges.size());
-        ranges.forEach(range -> range.write(out));
-        return out.toBytes();
+        return begin(CHANGES).writeLong(fromRevision).writeInt(fromPart).writeBoolean(hasOld)
+            .writeAll(ranges, KeyRange::write).toBytes();
     }
 
     /** Reads the last part of what {@link #changes} has written. */
     static List<KeyRange> readRanges(final MessageReader in)
     {
-        final List<KeyRange> ranges = new ArrayList<>();
-        for (int left = in.readCount(MIN_RANGE_LENGTH); left > 0; left--)
-        {
-            ranges.add(KeyRange.read(in));
-        }
-        return ranges;
+        return in.readList(MIN_RANGE_LENGTH, KeyRange::read);
     }
 }

@@ -482,7 +482,7 @@ public final class Store implements AutoCloseable
     /** Asks a member how much memory the store takes, and how much it may take. */
     public CompletableFuture<StoreCapacity> capacity(final Consistency consistency)
     {
-        return log.query(new byte[]{Request.STATUS}, consistency, StoreCapacity::read);
+        return log.query(new byte[]{Request.STATUS}, consistency, StoreCapacity::new);
     }
 
     /** The thread of this store, for code built on it. Its tasks must be short and must not block. */

@@ -13,18 +13,16 @@ public final class StoreCapacity
     private final int longestValue;
     private final long restoredAt;
 
-    private StoreCapacity(
-        final StoreStatus status,
-        final long heapBytes,
-        final long heapLimit,
-        final int longestValue,
-        final long restoredAt)
+    /** Decodes a response. A member of an earlier release omits some or all of the fields after the status. */
+    StoreCapacity(final long revision, final MessageReader in)
     {
-        this.status = status;
-        this.heapBytes = heapBytes;
-        this.heapLimit = heapLimit;
-        this.longestValue = longestValue;
-        this.restoredAt = restoredAt;
+        status = StoreStatus.read(revision, in);
+        final boolean hasHeap = !in.isAtEnd();
+        heapBytes = hasHeap ? in.readLong() : 0;
+        heapLimit = hasHeap ? in.readLong() : Long.MAX_VALUE;
+        longestValue = in.isAtEnd() ? 0 : in.readInt();
+        final long bound = status.revision() < LEAST_RESTORED_REVISION ? 0 : status.oldestRevision();
+        restoredAt = in.isAtEnd() ? bound : in.readLong();
     }
 
     /** What the store holds, as of the same moment. */
@@ -67,15 +65,5 @@ public final class StoreCapacity
     public boolean isFull()
     {
         return heapBytes >= heapLimit;
-    }
-
-    /** A member of an earlier release sends only the status. */
-    static StoreCapacity read(final long revision, final MessageReader in)
-    {
-        final StoreStatus status = StoreStatus.read(revision, in);
-        final long bound = status.revision() < LEAST_RESTORED_REVISION ? 0 : status.oldestRevision();
-        return in.isAtEnd() ? new StoreCapacity(status, 0, Long.MAX_VALUE, 0, bound) : new StoreCapacity(
-            status, in.readLong(), in.readLong(), in.isAtEnd() ? 0 : in.readInt(),
-            in.isAtEnd() ? bound : in.readLong());
     }
 }

@@ -3,7 +3,6 @@ package io.synod.store;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -524,21 +523,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     @Override
     public Snapshot snapshot()
     {
-        final KeyspaceView view = keyspace.freeze();
-        return new Snapshot()
-        {
-            @Override
-            public void writeTo(final OutputStream out) throws IOException
-            {
-                view.writeTo(out);
-            }
-
-            @Override
-            public void close()
-            {
-                view.close();
-            }
-        };
+        return keyspace.freeze();
     }
 
     @Override

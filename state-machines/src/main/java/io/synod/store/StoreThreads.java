@@ -11,7 +11,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -20,6 +19,7 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.Daemon;
 
 /**
  * The clock and threads of a {@link Store}. One thread runs all watches, leases and locks and never blocks; other
@@ -35,17 +35,20 @@ record StoreThreads(
 
     static StoreThreads start()
     {
-        final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, named(NAME + "store"));
+        final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, new Daemon(NAME + "store"));
         worker.setRemoveOnCancelPolicy(true);
         // One thread per blocked listener, so that a slow listener cannot keep others from their locks. The pool is
         // never shut down, because listeners are notified of lost locks after the store closes. Idle threads exit.
         final Executor listeners = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), named(LISTENER));
+            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), new Daemon(LISTENER));
         // This pool has a thread only while thousands of commands are in flight and a send must wait.
         final ExecutorService sender = new ThreadPoolExecutor(
-            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(NAME + "sender"));
-        return new StoreThreads(
-            worker, listeners, task -> send(sender, task), new SuspendAwareClock(), () -> shutDown(worker, sender));
+            0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemon(NAME + "sender"));
+        return new StoreThreads(worker, listeners, task -> send(sender, task), new SuspendAwareClock(), () ->
+        {
+            worker.shutdown();
+            sender.shutdown();
+        });
     }
 
     private static void send(final Executor sender, final Runnable task)
@@ -58,22 +61,6 @@ record StoreThreads(
         {
             throw new SynodException(Reason.CLOSED, "the store was closed", ex);
         }
-    }
-
-    private static void shutDown(final ExecutorService worker, final ExecutorService sender)
-    {
-        worker.shutdown();
-        sender.shutdown();
-    }
-
-    private static ThreadFactory named(final String name)
-    {
-        return task ->
-        {
-            final Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 
     static StoreThreads of(final ScheduledExecutorService executor, final NanoClock clock)

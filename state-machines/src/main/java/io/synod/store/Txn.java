@@ -92,16 +92,9 @@ public final class Txn extends Op
     void write(final FieldWriter out)
     {
         out.writeByte(TXN);
-        out.writeInt(conditions.size());
-        conditions.forEach(condition -> condition.write(out));
-        write(out, then);
-        write(out, otherwise);
-    }
-
-    private static void write(final FieldWriter out, final List<Op> steps)
-    {
-        out.writeInt(steps.size());
-        steps.forEach(step -> step.write(out));
+        out.writeAll(conditions, Condition::write);
+        out.writeAll(then, Op::write);
+        out.writeAll(otherwise, Op::write);
     }
 
     /** Decodes the fields after the kind byte. */
@@ -111,12 +104,7 @@ public final class Txn extends Op
         {
             throw new MalformedMessageException("more than " + MAX_NESTED + " transactions inside each other");
         }
-        final List<Condition> conditions = new ArrayList<>();
-        for (int left = in.readCount(MIN_LENGTH); left > 0; left--)
-        {
-            conditions.add(Condition.read(in));
-        }
-        return new Txn(conditions, readSteps(in, depth), readSteps(in, depth));
+        return new Txn(in.readList(MIN_LENGTH, Condition::read), readSteps(in, depth), readSteps(in, depth));
     }
 
     private static List<Op> readSteps(final MessageReader in, final int depth)

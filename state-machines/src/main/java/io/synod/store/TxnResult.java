@@ -14,7 +14,7 @@ public record TxnResult(long revision, boolean succeeded, List<OpResult> results
 {
     static TxnResult read(final long revision, final MessageReader in)
     {
-        final OpResult result = OpResult.read(in);
+        final OpResult result = new OpResult(in);
         return new TxnResult(revision, result.succeeded(), result.results());
     }
 }

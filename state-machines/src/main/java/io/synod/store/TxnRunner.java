@@ -93,21 +93,15 @@ final class TxnRunner
         if (condition.range.isSingleKey())
         {
             final Version version = keyspace.get(condition.range.from);
-            return version == null ? condition.isMetWithoutKey() : isMet(condition, version);
+            return version == null ? condition.isMetWithoutKey() : condition.isMet(version);
         }
         final boolean[] isEmpty = {true};
         final boolean isMet = keyspace.scan(condition.range.from, condition.range.limit, 0, version ->
         {
             isEmpty[0] = false;
-            return isMet(condition, version);
+            return condition.isMet(version);
         });
         return isEmpty[0] ? condition.isMetWithoutKey() : isMet;
-    }
-
-    private static boolean isMet(final Condition condition, final Version version)
-    {
-        return condition.isMet(
-            version.value(), version.number(), version.created(), version.revision(), version.lease());
     }
 
     private void check(final Branch branch)

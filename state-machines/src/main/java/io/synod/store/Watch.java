@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import io.synod.support.Uncaught;
+
 /** Reports changes in a range of keys to a listener until it is closed: {@link Store#watch}. */
 public final class Watch implements AutoCloseable
 {
@@ -283,19 +285,7 @@ public final class Watch implements AutoCloseable
         started.completeExceptionally(why);
         if (ended.completeExceptionally(why))
         {
-            notifyEnd(why);
-        }
-    }
-
-    private void notifyEnd(final Throwable why)
-    {
-        try
-        {
-            listener.onEnd(why);
-        }
-        catch (final Throwable ex)
-        {
-            Uncaught.report(ex);
+            Uncaught.runAndReport(() -> listener.onEnd(why));
         }
     }
 

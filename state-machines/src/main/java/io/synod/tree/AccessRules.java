@@ -9,6 +9,8 @@ import java.util.TreeSet;
 
 import io.synod.annotation.Internal;
 
+import static io.synod.tree.TreeRefusal.refuseIf;
+
 /** Checks permissions against ACLs, and validates the ACLs that clients set. */
 @Internal
 public final class AccessRules
@@ -83,28 +85,20 @@ public final class AccessRules
         for (final Acl entry : wanted)
         {
             final boolean isOfCaller = entry.identity().scheme().equals("auth");
-            if (isOfCaller ? proved.isEmpty() : !isValid(entry.identity(), allowsAnyDigest))
-            {
-                throw new TreeRefusal(TreeError.INVALID_ACL);
-            }
+            final boolean isValid = isOfCaller ? !proved.isEmpty() : isValid(entry.identity(), allowsAnyDigest);
+            refuseIf(!isValid, TreeError.INVALID_ACL);
             for (final Identity identity : isOfCaller ? proved : List.of(entry.identity()))
             {
                 final Acl next = new Acl(entry.permissions(), identity);
                 bytes += next.heapBytes();
-                if (bytes > maxBytes)
-                {
-                    throw new TreeRefusal(TreeError.INVALID_ACL);
-                }
+                refuseIf(bytes > maxBytes, TreeError.INVALID_ACL);
                 if (seen.add(next))
                 {
                     settled.add(next);
                 }
             }
         }
-        if (settled.isEmpty())
-        {
-            throw new TreeRefusal(TreeError.INVALID_ACL);
-        }
+        refuseIf(settled.isEmpty(), TreeError.INVALID_ACL);
         return Acl.shared(settled);
     }
 

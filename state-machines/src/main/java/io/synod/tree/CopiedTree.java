@@ -129,10 +129,8 @@ final class CopiedTree
         final long newDigest = in.readLong();
         if (step == CopyQuery.NOTHING)
         {
-            tree.restore(zxid, add ->
-            {
-                // Start empty: the nodes arrive in this response and the following ones.
-            });
+            // Start empty: the nodes arrive in this response and the following ones.
+            tree.clear(zxid);
             step = newStep;
         }
         if (step != newStep)

@@ -8,22 +8,14 @@ import java.util.HexFormat;
  * An IP address, or a subnet such as 10.0.0.0/8. The JDK's parser falls back to a DNS lookup, which would block the
  * state machine and could give members different results, so it is not used.
  */
-final class IpNet
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+record IpNet(byte[] address, int bits)
 {
     private static final int V4_BYTES = 4;
     private static final int V6_BYTES = 16;
     private static final int MAX_LENGTH = "ffff:ffff:ffff:ffff:ffff:ffff:255.255.255.255/128".length();
     /** The prefix of an IPv4-mapped IPv6 address. */
     private static final byte[] MAPPED = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1};
-
-    private final byte[] address;
-    private final int bits;
-
-    private IpNet(final byte[] address, final int bits)
-    {
-        this.address = address;
-        this.bits = bits;
-    }
 
     /** Returns null if the text is neither an address nor a subnet. */
     static IpNet parse(final String text)

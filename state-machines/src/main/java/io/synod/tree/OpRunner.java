@@ -8,6 +8,8 @@ import java.util.Locale;
 import io.synod.tree.NodeChange.Kind;
 import io.synod.tree.TreeOp.Lifetime;
 
+import static io.synod.tree.TreeRefusal.refuseIf;
+
 /** Applies operations to the tree atomically. */
 final class OpRunner
 {
@@ -93,10 +95,7 @@ final class OpRunner
         {
             return delete(delete, caller);
         }
-        if (!TreePath.isValid(op.path()))
-        {
-            throw new TreeRefusal(TreeError.BAD_ARGUMENTS);
-        }
+        refuseIf(!TreePath.isValid(op.path()), TreeError.BAD_ARGUMENTS);
         if (op instanceof TreeOp.SetData set)
         {
             final Znode node = nodeFor(set.path(), Acl.WRITE, caller);
@@ -130,54 +129,30 @@ final class OpRunner
     private Znode nodeFor(final String path, final int permission, final Caller caller)
     {
         final Znode node = tree.get(path);
-        if (node == null)
-        {
-            throw new TreeRefusal(TreeError.NO_NODE);
-        }
-        if (!AccessRules.allows(node.acl(), permission, caller.identities()))
-        {
-            throw new TreeRefusal(TreeError.NO_AUTH);
-        }
+        refuseIf(node == null, TreeError.NO_NODE);
+        refuseIf(!AccessRules.allows(node.acl(), permission, caller.identities()), TreeError.NO_AUTH);
         return node;
     }
 
     private static void checkVersion(final int version, final int wanted)
     {
-        if (wanted != TreeOp.ANY_VERSION && wanted != version)
-        {
-            throw new TreeRefusal(TreeError.BAD_VERSION);
-        }
+        refuseIf(wanted != TreeOp.ANY_VERSION && wanted != version, TreeError.BAD_VERSION);
     }
 
     private OpResult create(final TreeOp.Create create, final Caller caller)
     {
         final String wanted = create.path();
-        if (wanted.lastIndexOf('/') < 0 || wanted.indexOf('\0') >= 0)
-        {
-            throw new TreeRefusal(TreeError.BAD_ARGUMENTS);
-        }
+        refuseIf(wanted.lastIndexOf('/') < 0 || wanted.indexOf('\0') >= 0, TreeError.BAD_ARGUMENTS);
         final long owner = ownerOf(create, caller);
         final List<Acl> acl = settle(create.acl(), caller);
         final String parentPath = TreePath.parentOf(wanted);
-        if (!TreePath.isValid(parentPath))
-        {
-            throw new TreeRefusal(TreeError.NO_NODE);
-        }
+        refuseIf(!TreePath.isValid(parentPath), TreeError.NO_NODE);
         final Znode parent = nodeFor(parentPath, Acl.CREATE, caller);
         final String path = !create.isSequential() ? wanted :
             wanted + String.format(Locale.ROOT, "%010d", parent.creations());
-        if (!TreePath.isValid(path))
-        {
-            throw new TreeRefusal(TreeError.BAD_ARGUMENTS);
-        }
-        if (tree.get(path) != null)
-        {
-            throw new TreeRefusal(TreeError.NODE_EXISTS);
-        }
-        if (NodeOwner.isSession(parent.owner()))
-        {
-            throw new TreeRefusal(TreeError.NO_CHILDREN_FOR_EPHEMERALS);
-        }
+        refuseIf(!TreePath.isValid(path), TreeError.BAD_ARGUMENTS);
+        refuseIf(tree.get(path) != null, TreeError.NODE_EXISTS);
+        refuseIf(NodeOwner.isSession(parent.owner()), TreeError.NO_CHILDREN_FOR_EPHEMERALS);
         final Znode node =
             Znode.of(TreePath.keyOf(path), create.data(), acl, owner, tree.zxid(), caller.timeMs());
         tree.add(path, node);
@@ -187,10 +162,8 @@ final class OpRunner
 
     private static long ownerOf(final TreeOp.Create create, final Caller caller)
     {
-        if (create.lifetime() == Lifetime.TTL && (create.ttlMs() <= 0 || create.ttlMs() > NodeOwner.MAX_TTL))
-        {
-            throw new TreeRefusal(TreeError.BAD_ARGUMENTS);
-        }
+        final boolean isTtlValid = create.ttlMs() > 0 && create.ttlMs() <= NodeOwner.MAX_TTL;
+        refuseIf(create.lifetime() == Lifetime.TTL && !isTtlValid, TreeError.BAD_ARGUMENTS);
         return switch (create.lifetime())
         {
             case PERSISTENT -> NodeOwner.NOBODY;
@@ -203,26 +176,15 @@ final class OpRunner
     private OpResult delete(final TreeOp.Delete delete, final Caller caller)
     {
         final String path = delete.path();
-        if (path.lastIndexOf('/') < 0 || path.indexOf('\0') >= 0 || Tree.isReserved(path))
-        {
-            throw new TreeRefusal(TreeError.BAD_ARGUMENTS);
-        }
+        refuseIf(path.lastIndexOf('/') < 0 || path.indexOf('\0') >= 0, TreeError.BAD_ARGUMENTS);
+        refuseIf(Tree.isReserved(path), TreeError.BAD_ARGUMENTS);
         final String parentPath = TreePath.parentOf(path);
-        if (!TreePath.isValid(parentPath))
-        {
-            throw new TreeRefusal(TreeError.NO_NODE);
-        }
+        refuseIf(!TreePath.isValid(parentPath), TreeError.NO_NODE);
         nodeFor(parentPath, Acl.DELETE, caller);
         final Znode node = TreePath.isValid(path) ? tree.get(path) : null;
-        if (node == null)
-        {
-            throw new TreeRefusal(TreeError.NO_NODE);
-        }
+        refuseIf(node == null, TreeError.NO_NODE);
         checkVersion(node.version(), delete.version());
-        if (node.children() > 0)
-        {
-            throw new TreeRefusal(TreeError.NOT_EMPTY);
-        }
+        refuseIf(node.children() > 0, TreeError.NOT_EMPTY);
         remove(path, node);
         return new OpResult(TreeError.OK, path, null);
     }

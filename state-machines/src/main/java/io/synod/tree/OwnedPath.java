@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tree;
 
-import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.store.engine.KeyTree;
 
@@ -15,15 +13,12 @@ record OwnedPath(byte[] key) implements KeyTree.Item
     static byte[] keyOf(final long owner, final String path)
     {
         final byte[] name = path.getBytes(StandardCharsets.UTF_8);
-        final UnsafeBuffer key = new UnsafeBuffer(new byte[Long.BYTES + name.length]);
-        key.putLong(0, owner, ByteOrder.BIG_ENDIAN);
-        key.putBytes(Long.BYTES, name);
-        return key.byteArray();
+        return ByteBuffer.allocate(Long.BYTES + name.length).putLong(owner).put(name).array();
     }
 
     long owner()
     {
-        return new UnsafeBuffer(key).getLong(0, ByteOrder.BIG_ENDIAN);
+        return ByteBuffer.wrap(key).getLong();
     }
 
     String path()

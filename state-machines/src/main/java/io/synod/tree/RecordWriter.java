@@ -104,11 +104,7 @@ public final class RecordWriter
 
     public RecordWriter writeAcl(final List<Acl> acl)
     {
-        return writeList(acl, (to, entry) ->
-        {
-            to.writeInt(entry.permissions());
-            to.writeIdentity(entry.identity());
-        });
+        return writeList(acl, (to, entry) -> to.writeInt(entry.permissions()).writeIdentity(entry.identity()));
     }
 
     public RecordWriter writeIdentity(final Identity identity)

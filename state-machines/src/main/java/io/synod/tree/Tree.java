@@ -3,7 +3,6 @@ package io.synod.tree;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.synod.store.engine.KeyTree;
@@ -223,8 +222,8 @@ final class Tree
         return new TreeView(nodes.freeze(), owned.freeze(), step, zxid, nodeCount, size);
     }
 
-    /** Replaces all nodes. The new ones arrive in key order. */
-    void restore(final long newZxid, final Consumer<Consumer<Znode>> newNodes)
+    /** Removes all nodes, so that a snapshot or a copy can be loaded. */
+    void clear(final long newZxid)
     {
         nodes = new KeyTree<>();
         owned = new KeyTree<>();
@@ -233,10 +232,12 @@ final class Tree
         size = 0;
         heap = 0;
         zxid = newZxid;
-        newNodes.accept(node ->
-        {
-            insert(node);
-            changedKeys.clear();
-        });
+    }
+
+    /** Adds a node of a snapshot. Its parent is loaded separately. */
+    void load(final Znode node)
+    {
+        insert(node);
+        changedKeys.clear();
     }
 }

@@ -12,4 +12,12 @@ final class TreeRefusal extends RuntimeException
         super(null, null, false, false);
         this.error = error;
     }
+
+    static void refuseIf(final boolean condition, final int error)
+    {
+        if (condition)
+        {
+            throw new TreeRefusal(error);
+        }
+    }
 }

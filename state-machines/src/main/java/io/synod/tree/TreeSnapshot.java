@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 import io.synod.ReplicatedStateMachine.Snapshot;
 
@@ -96,10 +95,6 @@ final class TreeSnapshot
         {
             return readAll(new DataInputStream(from), tree, sessions);
         }
-        catch (final UncheckedIOException ex)
-        {
-            throw ex.getCause();
-        }
         catch (final MalformedRecordException ex)
         {
             throw new IOException("the snapshot of the tree is malformed: " + ex.getMessage(), ex);
@@ -124,7 +119,8 @@ final class TreeSnapshot
             sessions.put(new Session(record.readLong(), record.readBytesOrNull(), record.readInt(), record.readLong(),
                 record.readLong(), record.readLong(), record.readBoolean()));
         }
-        tree.restore(zxid, add -> readNodes(in, add));
+        tree.clear(zxid);
+        readNodes(in, tree);
         if (tree.get(TreePath.ROOT) == null)
         {
             throw new MalformedRecordException("there is no root node");
@@ -132,7 +128,7 @@ final class TreeSnapshot
         return head;
     }
 
-    private static void readNodes(final DataInputStream in, final Consumer<Znode> add)
+    private static void readNodes(final DataInputStream in, final Tree tree) throws IOException
     {
         final Map<List<Acl>, List<Acl>> known = new HashMap<>();
         for (RecordReader record = readRecord(in); !record.isAtEnd(); record = readRecord(in))
@@ -144,26 +140,19 @@ final class TreeSnapshot
             }
             final byte[] data = record.readBytesOrNull();
             final List<Acl> acl = known.computeIfAbsent(record.readAcl(), Acl::shared);
-            add.accept(Znode.restored(key, data, acl, record.readStat(), record.readInt()));
+            tree.load(Znode.restored(key, data, acl, record.readStat(), record.readInt()));
         }
     }
 
-    private static RecordReader readRecord(final DataInputStream in)
+    private static RecordReader readRecord(final DataInputStream in) throws IOException
     {
-        try
+        final int length = in.readInt();
+        // Allocates only for the bytes actually present, whatever the length claims.
+        final byte[] record = in.readNBytes(Math.max(0, length));
+        if (record.length != length)
         {
-            final int length = in.readInt();
-            // Allocates only for the bytes actually present, whatever the length claims.
-            final byte[] record = in.readNBytes(Math.max(0, length));
-            if (record.length != length)
-            {
-                throw new MalformedRecordException("a record claims " + length + " bytes and has " + record.length);
-            }
-            return RecordReader.of(record);
+            throw new MalformedRecordException("a record claims " + length + " bytes and has " + record.length);
         }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return RecordReader.of(record);
     }
 }

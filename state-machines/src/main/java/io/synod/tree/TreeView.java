@@ -10,56 +10,17 @@ import java.util.function.Consumer;
 import io.synod.annotation.Internal;
 import io.synod.store.engine.KeyTree;
 
-/** An immutable view of the tree after some step. Any thread may read it. */
+/**
+ * An immutable view of the tree. Any thread may read it.
+ *
+ * @param step how many steps (updates) the {@link TreeMachine} had made; the same on all members.
+ * @param zxid the id of the last transaction.
+ * @param size approximate bytes of all paths and data.
+ */
 @Internal
-public final class TreeView
+public record TreeView(
+    KeyTree<Znode> nodes, KeyTree<OwnedPath> owned, long step, long zxid, long nodeCount, long size)
 {
-    private final KeyTree<Znode> nodes;
-    private final KeyTree<OwnedPath> owned;
-    private final long step;
-    private final long zxid;
-    private final long nodeCount;
-    private final long size;
-
-    TreeView(
-        final KeyTree<Znode> nodes,
-        final KeyTree<OwnedPath> owned,
-        final long step,
-        final long zxid,
-        final long nodeCount,
-        final long size)
-    {
-        this.nodes = nodes;
-        this.owned = owned;
-        this.step = step;
-        this.zxid = zxid;
-        this.nodeCount = nodeCount;
-        this.size = size;
-    }
-
-    /** The number of steps so far. Steps are numbered without gaps, identically on all members. */
-    public long step()
-    {
-        return step;
-    }
-
-    /** The id of the last transaction. */
-    public long zxid()
-    {
-        return zxid;
-    }
-
-    public long nodeCount()
-    {
-        return nodeCount;
-    }
-
-    /** Approximate bytes of all paths and data. */
-    public long size()
-    {
-        return size;
-    }
-
     /** Returns null if the node does not exist or the path is invalid. */
     public Znode find(final String path)
     {

@@ -209,11 +209,6 @@ public final class Znode implements KeyTree.Item
         return owner;
     }
 
-    long mtime()
-    {
-        return mtime;
-    }
-
     int version()
     {
         return version;
@@ -233,8 +228,7 @@ public final class Znode implements KeyTree.Item
     /** Whether a childless container has ever had a child, or a childless TTL node has outlived its TTL. */
     boolean isExpired(final long timeMs)
     {
-        return children() == 0 &&
-            (NodeOwner.isTtl(owner()) ? timeMs - mtime() > NodeOwner.ttlOf(owner()) : creations() > 0);
+        return children == 0 && (NodeOwner.isTtl(owner) ? timeMs - mtime > NodeOwner.ttlOf(owner) : creations > 0);
     }
 
     public Stat stat()

@@ -55,7 +55,7 @@ class StoreLimitTest
 
     private boolean isFull()
     {
-        return store.query(new byte[]{Request.STATUS}, Consistency.LOCAL, StoreCapacity::read).join().isFull();
+        return store.query(new byte[]{Request.STATUS}, Consistency.LOCAL, StoreCapacity::new).join().isFull();
     }
 
     @Test

@@ -4,7 +4,6 @@ package io.synod.store.engine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** A queue of versions in creation order: new ones are appended, and the oldest are removed. */
 final class Changes
@@ -133,17 +132,5 @@ final class Changes
             }
         }
         return low;
-    }
-
-    /** Reads versions from an index on, until the visitor returns false. */
-    void forEach(final long from, final Predicate<Version> visitor)
-    {
-        for (long i = from; i < size; i++)
-        {
-            if (!visitor.test(get(i)))
-            {
-                return;
-            }
-        }
     }
 }

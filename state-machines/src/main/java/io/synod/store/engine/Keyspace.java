@@ -267,19 +267,8 @@ public final class Keyspace
         return version;
     }
 
-    /** Sets a key, attached to a lease that must exist; 0 for none. */
+    /** Sets a key, or deletes it if the value is null. The lease must exist; 0 means none. */
     public Version put(final byte[] key, final byte[] value, final long lease)
-    {
-        return change(key, value, lease);
-    }
-
-    /** Deletes a key, which must exist. */
-    public void delete(final byte[] key)
-    {
-        change(key, null, 0);
-    }
-
-    private Version change(final byte[] key, final byte[] value, final long lease)
     {
         final Version older = tree.get(key);
         // All versions of a key share one array for the key's bytes.
@@ -287,6 +276,12 @@ public final class Keyspace
         parts++;
         apply(older, next);
         return next;
+    }
+
+    /** Deletes a key, which must exist. */
+    public void delete(final byte[] key)
+    {
+        put(key, null, 0);
     }
 
     /** Call this right after the older version was looked up in the tree. */
@@ -489,7 +484,11 @@ public final class Keyspace
     /** Visits changes in order, from a part of a revision that is not below {@link #oldestWatchable}. */
     public void changes(final long fromRevision, final int fromPart, final Predicate<Version> visitor)
     {
-        changes.forEach(changes.indexOf(fromRevision, fromPart), visitor);
+        long index = changes.indexOf(fromRevision, fromPart);
+        while (index < changes.size() && visitor.test(changes.get(index)))
+        {
+            index++;
+        }
     }
 
     /** Counts the changes from a revision and part on. */

@@ -11,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.synod.ReplicatedStateMachine;
+
 /**
  * The whole state at one revision, to be written to a snapshot:
  * <pre>
@@ -20,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * and which leases are renewable, after a restore from a backup. Format 3 adds the value length limit, once long values
  * are allowed. Format 4 adds the users, if there are any. Format 5 adds lease owners, once they are recorded.
  */
-public final class KeyspaceView implements AutoCloseable
+public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
 {
     private static final int FIRST_FORMAT = 1;
     private static final int RESTORED_FORMAT = 2;
@@ -82,6 +84,7 @@ public final class KeyspaceView implements AutoCloseable
     }
 
     /** Writes the whole state, and leaves the stream open. The same state gives the same bytes. */
+    @Override
     public void writeTo(final OutputStream to) throws IOException
     {
         final DataOutputStream out = new DataOutputStream(to);
@@ -114,14 +117,17 @@ public final class KeyspaceView implements AutoCloseable
         {
             final long first = changes.size() == 0 ? head.oldest() : changes.revision(0);
             tree.scan(new byte[0], null, newest -> writeOld(out, newest, first - 1));
-            out.writeInt(END);
-            changes.forEach(0, change -> writeChange(out, change));
-            out.writeInt(END);
         }
         catch (final UncheckedIOException ex)
         {
             throw ex.getCause();
         }
+        out.writeInt(END);
+        for (long i = 0; i < changes.size(); i++)
+        {
+            writeChange(out, changes.get(i));
+        }
+        out.writeInt(END);
         out.flush();
     }
 
@@ -135,13 +141,9 @@ public final class KeyspaceView implements AutoCloseable
         {
             out.writeBoolean(lease.isRenewable());
         }
-        if (format == FORMAT && lease.owner() == null)
+        if (format == FORMAT)
         {
-            out.writeInt(END);
-        }
-        else if (format == FORMAT)
-        {
-            write(out, lease.owner().getBytes(StandardCharsets.UTF_8));
+            write(out, lease.owner() == null ? null : lease.owner().getBytes(StandardCharsets.UTF_8));
         }
     }
 
@@ -150,9 +152,9 @@ public final class KeyspaceView implements AutoCloseable
         final Version version = Keyspace.at(newest, revision);
         if (version != null && !version.isDeleted())
         {
-            writeChange(out, version);
             try
             {
+                writeChange(out, version);
                 out.writeLong(version.created());
                 out.writeLong(version.number());
             }
@@ -164,34 +166,23 @@ public final class KeyspaceView implements AutoCloseable
         return true;
     }
 
-    private static boolean writeChange(final DataOutputStream out, final Version version)
+    private static void writeChange(final DataOutputStream out, final Version version) throws IOException
     {
-        try
-        {
-            write(out, version.key());
-            if (version.isDeleted())
-            {
-                out.writeInt(END);
-            }
-            else
-            {
-                write(out, version.value());
-            }
-            out.writeLong(version.revision());
-            out.writeInt(version.part());
-            out.writeLong(version.lease());
-            return true;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        write(out, version.key());
+        write(out, version.value());
+        out.writeLong(version.revision());
+        out.writeInt(version.part());
+        out.writeLong(version.lease());
     }
 
+    /** Writes a length and the bytes, or -1 for null. */
     private static void write(final DataOutputStream out, final byte[] bytes) throws IOException
     {
-        out.writeInt(bytes.length);
-        out.write(bytes);
+        out.writeInt(bytes == null ? END : bytes.length);
+        if (bytes != null)
+        {
+            out.write(bytes);
+        }
     }
 
     /**

@@ -29,8 +29,8 @@ final class StoreMutants
             "before.size() == ahead.size()",
             "before.size() <= ahead.size()"),
         Mutant.of("A release that has failed is not tried again", "recipes.md, locks", WAITER,
-            "again(this::delete, thrown);",
-            "onLeft();"),
+            "again(this::delete, thrown)",
+            "onLeft()"),
         Mutant.of("Whoever has a lock again has the same fencing token", "recipes.md, locks", WAITER,
             "return mine.created();",
             "return lease.id();"));
@@ -53,8 +53,8 @@ final class StoreMutants
             "return share().isReached() ?"),
         Mutant.of("Of a transaction only the part is looked at that is done if the conditions hold",
             "store.md, limits", "store/CommandCost.java",
-            "puts(txn.steps(true)) || puts(txn.steps(false))",
-            "puts(txn.steps(true))"));
+            "Txn.read(in, 1).everyStep()",
+            "Txn.read(in, 1).steps(true).stream()"));
 
     static final List<Mutant> OWNERS = List.of(
         Mutant.of("A client with a prefix uses any lease", "store.md, leases", "store/Tenant.java",
