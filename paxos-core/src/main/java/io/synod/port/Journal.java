@@ -57,10 +57,7 @@ public interface Journal extends JournalRecords
      */
     long closeBody(long chainFrom, long recoveryEnd, Entry entry);
 
-    /**
-     * Appends an accepted entry with its body. {@code chainFrom} and {@code recoveryEnd} are as in {@link
-     * Outbox#sendAccept}.
-     */
+    /** Appends an accepted entry with its body. For the two slots, see {@link Outbox#sendAccept}. */
     long appendAccept(long chainFrom, long recoveryEnd, Entry entry);
 
     /**

@@ -16,10 +16,7 @@ public interface JournalRecords
     /** Stages the record that was last appended or replayed. The slot's current record does not change yet. */
     void stage(long slot);
 
-    /**
-     * Makes the staged records in {@code [fromSlot, throughSlot]} current, and discards the rest. The range may be
-     * empty.
-     */
+    /** Makes the staged records in {@code [fromSlot, throughSlot]} current, if any, and discards the rest. */
     void adopt(long fromSlot, long throughSlot);
 
     void dropStaged();

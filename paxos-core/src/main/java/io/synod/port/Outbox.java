@@ -12,10 +12,7 @@ import io.synod.protocol.PromisePart;
  */
 public interface Outbox
 {
-    /**
-     * Phase 1a: requests a promise, with the headers of the entries that the peer has accepted from {@code fromSlot}
-     * on.
-     */
+    /** Phase 1a: requests a promise, with the headers of the peer's entries from {@code fromSlot} on. */
     boolean sendPrepare(int to, long ballot, long fromSlot);
 
     /** Phase 1b: a part of a promise. May be sent only once the promise and the entries it reports are durable. */
@@ -50,10 +47,7 @@ public interface Outbox
 
     boolean sendHeartbeat(int to, Heartbeat heartbeat);
 
-    /**
-     * Asks for the entries in {@code [fromSlot, slotLimit)}: decided ones that are missing, or the bodies of recovered
-     * ones.
-     */
+    /** Asks for the entries in {@code [fromSlot, slotLimit)}: missing decided ones, or recovered ones. */
     boolean sendFetch(int to, long fromSlot, long slotLimit);
 
     /**

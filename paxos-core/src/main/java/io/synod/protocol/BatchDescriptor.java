@@ -89,9 +89,7 @@ public final class BatchDescriptor
         }
     }
 
-    /**
-     * Writes the body of a {@link EntryKind#SESSION_CLOSE} entry. The reason is {@link #CLOSED} or {@link #EXPIRED}.
-     */
+    /** Writes a {@link EntryKind#SESSION_CLOSE} body. The reason is {@link #CLOSED} or {@link #EXPIRED}. */
     public static void putClose(
         final MutableDirectBuffer buffer, final int offset, final long sessionId, final int reason)
     {

@@ -51,9 +51,7 @@ public final class PromisePart extends LogExtent
         return this;
     }
 
-    /**
-     * Sets the slots that this part covers. {@code last} means that the acceptor has no entry at or above the limit.
-     */
+    /** Sets the slots that this part covers. {@code last} means that the acceptor has no later entry. */
     public PromisePart range(final long newFromSlot, final long newSlotLimit, final boolean last)
     {
         fromSlot = newFromSlot;

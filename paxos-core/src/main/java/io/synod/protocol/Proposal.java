@@ -28,10 +28,7 @@ public final class Proposal
     /** The request id is too high: an earlier request of the session has not arrived. */
     public static final long REQUEST_GAP = -6;
 
-    /**
-     * The request is in the log, but its sequence is no longer retained, because the session has made too many requests
-     * since.
-     */
+    /** The request is in the log, but so many have followed in its session that its sequence is forgotten. */
     public static final long REQUEST_FORGOTTEN = -7;
 
     /** Leadership is being transferred. Ask the next leader. */

@@ -98,9 +98,7 @@ public final class Group
                 MembershipDescriptor.phase2(description, 0)));
     }
 
-    /**
-     * Returns the incarnation digests in a well-formed {@link MembershipDescriptor}, by member id; 0 for non-members.
-     */
+    /** The incarnation digests in a well-formed {@link MembershipDescriptor}, by member id; 0 for non-members. */
     public static long[] digestsIn(final DirectBuffer description)
     {
         final long members =
@@ -170,9 +168,7 @@ public final class Group
         return digests[memberId];
     }
 
-    /**
-     * The priority that an operator assigned to a member, or else {@code otherwise}. Priority 0 is preferred as leader.
-     */
+    /** The priority that an operator assigned to a member, or else {@code otherwise}. 0 is the most preferred. */
     public int priority(final int memberId, final int otherwise)
     {
         final int at = MembershipDescriptor.find(description, memberId);
@@ -180,10 +176,7 @@ public final class Group
         return given == MembershipDescriptor.OWN_PRIORITY ? otherwise : given;
     }
 
-    /**
-     * The membership with incarnations and addresses, as a {@link MembershipDescriptor}; empty if only the ids are
-     * known.
-     */
+    /** The membership as a {@link MembershipDescriptor}; empty if only the members' ids are known. */
     public DirectBuffer description()
     {
         return description;

@@ -172,9 +172,7 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
-    /**
-     * Returns the code for a lack of journal space: back pressure while the lack may be temporary, else a full disk.
-     */
+    /** The code for a lack of journal space: back pressure while it may be temporary, and then a full disk. */
     private long refusalForNoSpace()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
@@ -249,10 +247,7 @@ final class Leader extends ReplicaPart
             pipeline.nextSlot(), nextSequence, name, offset, length, step.timeNs()));
     }
 
-    /**
-     * Proposes a new membership. Nothing else is proposed until it is decided, because its quorums apply to later
-     * slots.
-     */
+    /** Proposes a new membership. Later proposals wait until it is decided, because its quorums apply to them. */
     long changeMembership(final DirectBuffer description)
     {
         final long refusal = pipeline.hasDecidedOwn() ? refusal(0) : Proposal.WINDOW_FULL;

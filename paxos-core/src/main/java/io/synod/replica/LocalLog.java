@@ -192,9 +192,7 @@ final class LocalLog
         return true;
     }
 
-    /**
-     * Applies a leader's {@code decidedThrough} to the entries that this member has accepted at the leader's ballot.
-     */
+    /** Applies a leader's {@code decidedThrough} to the entries accepted here at that leader's ballot. */
     void learnFrom(final long ballot, final long leaderDecided)
     {
         final long slot = learner.provedBy(acceptor, ballot, leaderDecided);

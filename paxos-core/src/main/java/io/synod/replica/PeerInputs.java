@@ -153,10 +153,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         step.end();
     }
 
-    /**
-     * Treats a pulse as a duplicate of the peer's last heartbeat. That is safe, because the network may duplicate it
-     * too.
-     */
+    /** Treats a node-wide pulse as a duplicate of the peer's last heartbeat, which the network may duplicate too. */
     void takePulses()
     {
         final long peers = heartbeats.takePulses();

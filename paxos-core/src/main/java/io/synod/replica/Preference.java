@@ -120,9 +120,7 @@ final class Preference extends ReplicaPart
         }
     }
 
-    /**
-     * Returns the preferred successor, if any. If a peer is being ignored, so are all peers with no better priority.
-     */
+    /** Returns the preferred successor, if any. An ignored peer also rules out all peers with no better priority. */
     private int best()
     {
         int best = MemberSet.NOBODY;

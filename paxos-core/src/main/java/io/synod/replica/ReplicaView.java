@@ -170,10 +170,7 @@ public final class ReplicaView extends ReplicaPart
         return links.heardBy(peer);
     }
 
-    /**
-     * The ballot of the leader that a peer follows, according to its last heartbeat; {@code Ballot.NONE} if there is
-     * none.
-     */
+    /** The ballot of the leader that a peer follows, according to its last heartbeat, or {@code Ballot.NONE}. */
     public long leaderBallotOf(final int peer)
     {
         return links.leaderBallot(peer);

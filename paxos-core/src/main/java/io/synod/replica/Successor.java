@@ -34,9 +34,7 @@ final class Successor extends ReplicaPart
         tries = 0;
     }
 
-    /**
-     * Resets the backoff after a transfer timed out with slots still undecided, which was not the chosen peer's fault.
-     */
+    /** Resets the backoff after a transfer timed out because slots were undecided, which is not the peer's fault. */
     void onTriedTooEarly()
     {
         tries = Math.min(tries, 1);

@@ -347,9 +347,7 @@ public final class Acceptor implements RecordHandler
         acceptedThrough = Math.max(acceptedThrough, slot);
     }
 
-    /**
-     * Atomically replaces the chain with the staged one, and discards entries of older ballots above the recovery end.
-     */
+    /** Atomically replaces the chain with the staged one, and drops older ballots' entries after the recovery end. */
     private void adoptStaged(final long recoveryEnd)
     {
         journal.dropAbove(recoveryEnd, staged.ballot());

@@ -74,9 +74,7 @@ public final class DurabilityGate
         acceptedThrough = chainThrough;
     }
 
-    /**
-     * Whether no further acknowledgement can be deferred. An accept must then be ignored; the leader will resend it.
-     */
+    /** Whether no more acknowledgements can be deferred. An accept must then be ignored; the leader resends it. */
     public boolean isFull()
     {
         return tail - head >= maxCapacity;
@@ -127,9 +125,7 @@ public final class DurabilityGate
         promises.start(ballot, fromSlot);
     }
 
-    /**
-     * Called when a fetched entry was stored. The next part of a promise may report it, so it must be durable first.
-     */
+    /** Called when a fetched entry was stored. A promise may report the entry, so it must be durable first. */
     public void onFilled(final long position)
     {
         promisePosition = Math.max(promisePosition, position);

@@ -43,9 +43,7 @@ public final class EarlyEntries
         bytes += OVERHEAD + body.length;
     }
 
-    /**
-     * Removes the entries up to and including {@code slot}, and returns that slot's entry; null if it was not buffered.
-     */
+    /** Removes the entries through {@code slot}, and returns that slot's entry; null if it was not buffered. */
     public Entry take(final long slot)
     {
         Entry taken = null;

@@ -43,9 +43,7 @@ public final class Elector
     private long dueNs = NOT_DUE;
     private long lostSinceNs = NOT_DUE;
     private long deferredUntilNs = Long.MIN_VALUE / 2;
-    /**
-     * The candidates that this member defers to, and the round trip that {@link #deferredUntilNs} includes for them.
-     */
+    /** The candidates that this member defers to, and the round trip to them in {@link #deferredUntilNs}. */
     private long deferredTo;
     private long deferredRoundTripNs;
     /** How far this member's log is behind: 1 if it has a hole, plus 1 if a peer's log is more up to date. */
@@ -134,17 +132,13 @@ public final class Elector
         }
     }
 
-    /**
-     * Skips the next campaign's delay, for example after stepping down only because a peer promised a higher ballot.
-     */
+    /** Skips the next campaign's delay, as after stepping down only because a peer promised a higher ballot. */
     public void campaignAtOnce()
     {
         isAtOnce = true;
     }
 
-    /**
-     * Whether the leader can make progress: its heartbeats arrive, and report that it still leads and reaches a quorum.
-     */
+    /** Whether the leader's heartbeats arrive, and report that it still leads and reaches a quorum. */
     public boolean isLeaderAlive(final long nowNs)
     {
         if (followedBallot == Ballot.NONE)
@@ -183,9 +177,7 @@ public final class Elector
         return MemberSet.size(useful(nowNs)) >= group.quorum().phase2();
     }
 
-    /**
-     * Whether this member could win a campaign and then decide: it votes, and has good links to quorums of both phases.
-     */
+    /** Whether this member could win a campaign and then decide: it votes, and has good links to both quorums. */
     public boolean isQuorumConnectedCandidate(final long nowNs)
     {
         return group.isVoter(memberId) &&
@@ -303,10 +295,7 @@ public final class Elector
             withSpace & links.quorumConnected() : MemberSet.EMPTY;
     }
 
-    /**
-     * Whether this member's journal is full and another voter could lead. A leader with a full journal cannot accept
-     * commands.
-     */
+    /** Whether this member's journal is full, so that it could take no commands, and another voter could lead. */
     private boolean shouldLetOthersLead(final long nowNs)
     {
         return space.isFull() && successors(nowNs) != MemberSet.EMPTY;

@@ -9,9 +9,7 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class FetchTimer
 {
-    /**
-     * The longest wait for a response that is queued behind accepts, in timeouts. Accepts may keep arriving forever.
-     */
+    /** The longest wait, in timeouts, for a response queued behind accepts, which may keep arriving forever. */
     private static final int MAX_TIMEOUTS_WHILE_QUEUED = 8;
 
     /** The round trips to allow: one for the request and its response, and two for the transport to repair a loss. */
@@ -33,9 +31,7 @@ public final class FetchTimer
         this.times = times;
     }
 
-    /**
-     * Called when a fetch is sent to one of {@code peers}. The timeout doubles each time all of them have been tried.
-     */
+    /** Called when a fetch is sent to one of {@code peers}. The timeout doubles once all of them have been tried. */
     public void onAsked(final int to, final long peers, final boolean isRepeated, final long nowNs)
     {
         losses = isRepeated && times.isMeasured(to) ? losses + 1 : 0;

@@ -60,10 +60,7 @@ public final class Proposer
             new SessionTable(limits.maxSessions(), limits.rememberedRequests());
     }
 
-    /**
-     * Starts a leadership from the decided state. Call {@link #onRecovered} afterwards for each recovered slot, in
-     * order.
-     */
+    /** Starts leading from the decided state. Then call {@link #onRecovered} for each recovered slot, in order. */
     public void start(final long newBallot, final SessionTable decidedSessions, final Learner learner)
     {
         ballot = newBallot;
@@ -245,9 +242,7 @@ public final class Proposer
         return makeOpen(slot, owner, NO_PRODUCER, timeNs);
     }
 
-    /**
-     * Creates an entry that opens a session for a producer, given as a {@link io.synod.protocol.ProducerDescriptor}.
-     */
+    /** Creates an entry that opens a session for a producer: a {@link io.synod.protocol.ProducerDescriptor}. */
     public Entry makeOpen(final long slot, final long owner, final DirectBuffer producer, final long timeNs)
     {
         final int length = BatchDescriptor.OPEN_LENGTH + producer.capacity();

@@ -106,9 +106,7 @@ public final class ReadLease
         untilNs = askedNs + leastNs - leastNs / DRIFT_PARTS;
     }
 
-    /**
-     * Whether the lease is valid, so that no other leader can have decided anything. If not, a quorum must be asked.
-     */
+    /** Whether the lease is valid, so that no other leader can have decided anything and no quorum need be asked. */
     public boolean covers(final long ballot, final long nowNs)
     {
         return nowNs < untilNs && ballot == grantedBallot && grantedEpoch == group.epoch();

@@ -43,9 +43,7 @@ final class StandingLink
         isTrusted = heartbeat.echoedSerial() >= doubtedSerial && heartbeat.echoedSerial() <= serial;
     }
 
-    /**
-     * Marks the peer's last heartbeat as possibly stale. Pulses stop repeating it, and the peer is asked for a new one.
-     */
+    /** Marks the peer's last heartbeat as possibly stale: pulses stop repeating it, and a new one is requested. */
     void doubt()
     {
         doubtedSerial = ++serial;

@@ -32,10 +32,7 @@ public final class SavedPositions
         private long nextSequence;
         private long timeNs;
         private String owner = "";
-        /**
-         * The name's hash for an {@link OwnerRecord}. It is computed lazily, because a cluster without credentials
-         * never needs it.
-         */
+        /** The name's hash for an {@link OwnerRecord}; computed lazily, because only credentials need it. */
         private byte[] key;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
@@ -157,9 +154,7 @@ public final class SavedPositions
         return found;
     }
 
-    /**
-     * Compares in unsigned byte order. {@code DirectBuffer.compareTo} compares whole words, and is not even transitive.
-     */
+    /** Compares unsigned bytes. {@code DirectBuffer.compareTo} compares whole words, and is not even transitive. */
     private static int compare(final DirectBuffer left, final DirectBuffer right)
     {
         for (int i = 0, common = Math.min(left.capacity(), right.capacity()); i < common; i++)

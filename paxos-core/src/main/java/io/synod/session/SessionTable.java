@@ -237,9 +237,7 @@ public final class SessionTable
         copy = null;
     }
 
-    /**
-     * Replaces all sessions with the contents of a complete {@link SessionsCopy}, which may come from another member.
-     */
+    /** Replaces all sessions with those of a complete {@link SessionsCopy}, which may come from another member. */
     public void load(final DirectBuffer from)
     {
         Arrays.fill(ids, FREE);
@@ -397,10 +395,7 @@ public final class SessionTable
         }
     }
 
-    /**
-     * Closes a session, if it is open. It may not be, because the log can contain both its owner's close and its
-     * expiry.
-     */
+    /** Closes a session if it is still open: the log can contain both its owner's close and its expiry. */
     private void close(final long sessionId, final long timeNs)
     {
         int vacant = find(sessionId);

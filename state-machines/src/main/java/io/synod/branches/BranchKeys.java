@@ -5,7 +5,7 @@ import java.util.Objects;
 
 import io.synod.support.Names;
 
-/** The keys of one application's XA transactions. */
+/** The store keys under which one application records its XA transactions. */
 public record BranchKeys(String application)
 {
     /** The prefix of all applications. */
@@ -33,25 +33,25 @@ public record BranchKeys(String application)
         return name;
     }
 
-    /** Holds a random id, which is part of every Xid: branches of other applications and clusters are left alone. */
+    /** The key of a random id that every Xid includes, so that recovery skips other applications and clusters. */
     public String id()
     {
         return ROOT + application + "/id";
     }
 
-    /** Holds the highest creation revision of the finished records that were purged. */
+    /** The key of the highest creation revision of the finished records that were purged. */
     public String purged()
     {
         return table() + "purged";
     }
 
-    /** Holds a consumer's next sequence. */
+    /** The key of a consumer's next sequence. */
     public String offset(final String consumer)
     {
         return ROOT + application + "/offsets/" + consumer;
     }
 
-    /** Holds the log position of a consumer's {@link #offset}. It is valid while both keys have the same revision. */
+    /** The key of the log position of a consumer's {@link #offset}; valid while both keys have the same revision. */
     public String position(final String consumer)
     {
         return ROOT + application + "/positions/" + consumer;
@@ -69,7 +69,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/outbox/" + log + "/";
     }
 
-    /** Exists, with its lease, while a process appends a log's outbox. */
+    /** The leased key that exists while a process relays a log's {@link #outbox} to that log. */
     public String relay(final String log)
     {
         return ROOT + application + "/relay/" + log;
@@ -81,7 +81,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/tx/";
     }
 
-    /** Exists, with a lease, while the process of this name may log decisions. It is never created twice. */
+    /** The leased key that exists while the named process may log decisions. It is never created twice. */
     public String owner(final String name)
     {
         return table() + "owner/" + name;
@@ -92,7 +92,10 @@ public record BranchKeys(String application)
         return table() + "branch/" + id;
     }
 
-    /** Holds the record of a foreign branch. Release 0.1.0 would consider the branch finished, but ignores this key. */
+    /**
+     * The key for a branch that another application or cluster began. It differs from {@link #branch}, because release
+     * 0.1.0 would consider such a branch finished.
+     */
     public String foreign(final String id)
     {
         return table() + "foreign/" + id;

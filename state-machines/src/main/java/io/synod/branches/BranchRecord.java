@@ -11,7 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * @param resource  the name of its database.
  * @param xid       the format id, and the global id and branch qualifier in hexadecimal, separated by colons.
  * @param database  identifies the database that has prepared the branch, in one line; empty if that is unknown.
- * @param isForeign whether another application or cluster began the branch. The record's key tells this.
+ * @param isForeign whether another application or cluster began the branch. It is derived from the record's key.
  * @param sinceMs   when the record was created, or when it became {@link State#FINISHED}.
  * @param detail    the error that caused the state; may be empty.
  */
@@ -85,7 +85,7 @@ public record BranchRecord(
         return !resource.isEmpty();
     }
 
-    /** The database is part of the Xid's field, which release 0.1.0 preserves without interpreting it. */
+    /** Encodes the record. The database goes into the Xid's field, which release 0.1.0 preserves as it is. */
     public byte[] toBytes()
     {
         return String.join("\n", FORMAT, verdict.name(), state.name(), resource,
@@ -93,7 +93,7 @@ public record BranchRecord(
             detail.substring(0, Math.min(detail.length(), MAX_DETAIL_LENGTH))).getBytes(UTF_8);
     }
 
-    /** Never fails: a value that this release cannot read yields a record whose verdict is unknown. */
+    /** Decodes a record. A value that this release cannot read yields a record whose verdict is unknown. */
     public static BranchRecord parse(final String id, final boolean isForeign, final byte[] value)
     {
         final String[] fields = new String(value, UTF_8).split("\n", FIELDS);

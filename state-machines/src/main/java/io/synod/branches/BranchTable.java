@@ -27,7 +27,7 @@ public final class BranchTable
     /** The results of {@link #reason} for branches that need attention. */
     public static final List<String> REASONS =
         List.of("committing", "unclaimed", "unreachable", "attached", "failed", "restored", "foreign", "heuristic");
-    /** A live process that commits for less than this is not reported. */
+    /** A live process's commit is not reported as in doubt until it has taken this long. */
     private static final long NORMAL_COMMIT_MS = 5000;
 
     private final BranchKeys keys;
@@ -104,7 +104,7 @@ public final class BranchTable
         return value == null ? 0 : Long.parseLong(value.text());
     }
 
-    /** Holds if a key is as it was in this table, or is still missing. */
+    /** Returns the condition that a key has not changed, or been created, since this table was read. */
     public Condition isUnchanged(final String key)
     {
         final KeyValue value = values.get(key);

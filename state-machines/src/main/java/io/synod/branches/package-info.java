@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What {@code synod-xa} keeps in a store. It is here so that {@code synod xa} can read it without Narayana.
+ * The records that {@code synod-xa} keeps in a store. They are here so that {@code synod xa} can read them without
+ * Narayana.
  *
  * <pre>
  *   BranchTable ---&gt; BranchRecord, BranchKeys

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** A flyweight over a command or query that hides its name prefix. */
+/** A flyweight over a command or query that hides the state machine's name at its start. */
 final class Addressed implements ReplicatedStateMachine.Command, ReplicatedStateMachine.Query
 {
     private long sequence;

@@ -7,10 +7,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Prefixes commands and queries with a state machine's name, in a reused buffer. */
 final class AddressedText
 {
-    private static final int INITIAL_ROOM = 256;
+    private static final int INITIAL_CAPACITY = 256;
 
     private final MachineName name;
-    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[INITIAL_ROOM]);
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[INITIAL_CAPACITY]);
 
     AddressedText(final MachineName name)
     {
@@ -21,10 +21,10 @@ final class AddressedText
     /** Copies the bytes after the name. The result is {@link MachineName#PREFIX_LENGTH} bytes longer. */
     DirectBuffer of(final DirectBuffer text, final int offset, final int length)
     {
-        final int whole = MachineName.PREFIX_LENGTH + length;
-        if (whole > buffer.capacity())
+        final int totalLength = MachineName.PREFIX_LENGTH + length;
+        if (totalLength > buffer.capacity())
         {
-            buffer.wrap(new byte[Math.max(whole, 2 * buffer.capacity())]);
+            buffer.wrap(new byte[Math.max(totalLength, 2 * buffer.capacity())]);
             name.putPrefix(buffer, 0);
         }
         buffer.putBytes(MachineName.PREFIX_LENGTH, text, offset, length);

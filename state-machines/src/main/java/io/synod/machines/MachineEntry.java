@@ -21,9 +21,9 @@ final class MachineEntry
     final MachineName name;
     final ReplicatedStateMachine machine;
     private MachineTimers timers;
-    /** Whether it has had a command or timer, or may be partly restored. */
+    /** Whether this machine has had a command or timer, or may be partly restored. */
     private volatile boolean isUsed;
-    /** Whether the log's last command was for this machine, or one of its timers fired since the command before. */
+    /** Whether the log's last command was for this machine, or one of its timers fired just before that command. */
     private boolean isChangedLast;
     /** Whether one of its timers fired after the log's last command. */
     private boolean isChangedSince;
@@ -57,7 +57,7 @@ final class MachineEntry
 
     void onCommand(final ReplicatedStateMachine.Command command, final ReplicatedStateMachine.Reply reply)
     {
-        use();
+        markUsed();
         isChangedLast = true;
         machine.onCommand(command, reply);
     }
@@ -71,12 +71,12 @@ final class MachineEntry
         restoredNs = timeNs;
         if (isUsed)
         {
-            use();
+            markUsed();
             isChangedSince = true;
         }
     }
 
-    private void use()
+    private void markUsed()
     {
         if (!isUsed)
         {
@@ -90,7 +90,6 @@ final class MachineEntry
         }
     }
 
-    /** Any thread may call this. */
     boolean isUsed()
     {
         return isUsed;
@@ -101,20 +100,20 @@ final class MachineEntry
         return machine.limit();
     }
 
-    /** Returns false if the timer belongs to another machine. */
+    /** Fires a timer of the log. Returns false if the timer belongs to another machine. */
     boolean onTimer(final long logTimerId, final long timeNs)
     {
         if (!timers.has(logTimerId))
         {
             return false;
         }
-        use();
+        markUsed();
         isChangedSince = true;
         machine.onTimer(timers.take(logTimerId), timeNs);
         return true;
     }
 
-    /** Returns 0 if this machine has not changed since the log's second-to-last command. */
+    /** Returns this machine's part of the digest; 0 if it has not changed since the log's second-to-last command. */
     long digest()
     {
         return isChangedLast || isChangedSince ? (machine.digest() ^ name.key) * HASH : 0;
@@ -135,9 +134,9 @@ final class MachineEntry
         {
             return null;
         }
-        final int marks =
+        final int flags =
             (isChangedLast ? CHANGED_LAST : 0) | (isChangedSince ? CHANGED_SINCE : 0) | (isUsed ? USED : 0);
-        return new MachinePart(name.key, marks, timers.copy(), snapshot);
+        return new MachinePart(name.key, flags, timers.copy(), snapshot);
     }
 
     /** Rejects a machine that cannot restore its snapshots, because the log would be truncated up to them. */
@@ -166,7 +165,7 @@ final class MachineEntry
     void restore(final DataInputStream in, final long lastRestoredNs) throws IOException
     {
         isUsed = true;
-        final int marks = in.readByte();
+        final int flags = in.readByte();
         timers.restore(in, in.readInt());
         final PartInput part = new PartInput(in);
         machine.restore(part);
@@ -174,10 +173,10 @@ final class MachineEntry
         {
             throw new IOException("the state machine '" + name + "' did not read its part of the snapshot to the end");
         }
-        isUsed = (marks & USED) != 0;
+        isUsed = (flags & USED) != 0;
         restoredNs = isUsed ? 0 : lastRestoredNs;
-        isChangedLast = (marks & CHANGED_LAST) != 0;
-        isChangedSince = (marks & CHANGED_SINCE) != 0;
+        isChangedLast = (flags & CHANGED_LAST) != 0;
+        isChangedSince = (flags & CHANGED_SINCE) != 0;
     }
 
     /** Handles a snapshot that has no part for this machine, because it comes from a release without it. */

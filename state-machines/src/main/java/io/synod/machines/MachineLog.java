@@ -89,9 +89,7 @@ public final class MachineLog implements OrderedLog
         return log.subscribe(fromSequence, onlyOwn(handler));
     }
 
-    /**
-     * Filters like {@link #subscribe(long, CommandHandler)}. All state machines share one set of subscription names.
-     */
+    /** Filters like {@link #subscribe(long, CommandHandler)}. All state machines share the subscription names. */
     @Override
     public Subscription subscribe(
         final String subscriptionName, final long fromSequence, final CommandHandler handler)

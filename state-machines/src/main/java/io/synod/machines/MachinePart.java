@@ -9,12 +9,12 @@ import io.synod.ReplicatedStateMachine;
 
 /** One machine's part of a snapshot. */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-record MachinePart(long key, int marks, long[] timers, ReplicatedStateMachine.Snapshot snapshot)
+record MachinePart(long key, int flags, long[] timers, ReplicatedStateMachine.Snapshot snapshot)
 {
     void writeTo(final DataOutputStream out) throws IOException
     {
         out.writeLong(key);
-        out.writeByte(marks);
+        out.writeByte(flags);
         out.writeInt(timers.length / 2);
         for (final long number : timers)
         {

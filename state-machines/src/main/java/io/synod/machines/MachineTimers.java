@@ -11,29 +11,29 @@ import io.synod.ReplicatedStateMachine;
 
 /**
  * Maps one machine's timer ids to the log's timer ids, because machines may use the same ids. A log timer id has the
- * machine's number in its upper half, and the lowest free place (index) of this table in its lower half. The ids depend
- * on this machine alone, so they are the same on members that host more or fewer machines. Allocates only when more
- * timers are set than ever before.
+ * machine's number in its upper half, and the lowest free index of this table in its lower half. The ids depend on this
+ * machine alone, so they are the same on members that run more or fewer machines. Allocates only when more timers are
+ * set than ever before.
  */
 final class MachineTimers implements ReplicatedStateMachine.Timers
 {
     private static final int NONE = -1;
     private static final int PAGE_LENGTH = Long.SIZE;
 
-    /** Consecutive places. */
+    /** The timers at consecutive indexes. */
     private static final class Page
     {
         private final long[] ids = new long[PAGE_LENGTH];
-        /** One bit for each place. */
+        /** One bit for each index that is in use. */
         private long used;
     }
 
     private final ReplicatedStateMachine.Timers timers;
     private final int machineNumber;
-    private final Long2LongHashMap placeById = new Long2LongHashMap(NONE);
-    /** Sparse, so that loading a snapshot allocates only for its timers, however high their places are. */
+    private final Long2LongHashMap indexById = new Long2LongHashMap(NONE);
+    /** The table. It is sparse, so that loading a snapshot allocates little even if its indexes are high. */
     private final Int2ObjectHashMap<Page> pages = new Int2ObjectHashMap<>();
-    /** No place below this one is free. */
+    /** No index below this one is free. */
     private int firstFree;
 
     MachineTimers(final ReplicatedStateMachine.Timers timers, final int machineNumber)
@@ -46,24 +46,24 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     @Override
     public void schedule(final long timerId, final long deadlineNs)
     {
-        int place = (int)placeById.get(timerId);
-        if (place == NONE)
+        int index = (int)indexById.get(timerId);
+        if (index == NONE)
         {
-            place = lowestFree();
-            use(place, timerId);
-            firstFree = place + 1;
+            index = lowestFree();
+            use(index, timerId);
+            firstFree = index + 1;
         }
-        timers.schedule(logTimerId(place), deadlineNs);
+        timers.schedule(logTimerId(index), deadlineNs);
     }
 
     @Override
     public void cancel(final long timerId)
     {
-        final int place = (int)placeById.get(timerId);
-        if (place != NONE)
+        final int index = (int)indexById.get(timerId);
+        if (index != NONE)
         {
-            free(place);
-            timers.cancel(logTimerId(place));
+            free(index);
+            timers.cancel(logTimerId(index));
         }
     }
 
@@ -73,9 +73,9 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return (int)(logTimerId >> 32) == machineNumber && (int)logTimerId >= 0 && isUsed((int)logTimerId);
     }
 
-    private boolean isUsed(final int place)
+    private boolean isUsed(final int index)
     {
-        return (usedIn(place / PAGE_LENGTH) & bitOf(place)) != 0;
+        return (usedIn(index / PAGE_LENGTH) & bitOf(index)) != 0;
     }
 
     private long usedIn(final int pageNumber)
@@ -84,9 +84,9 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return page == null ? 0 : page.used;
     }
 
-    private static long bitOf(final int place)
+    private static long bitOf(final int index)
     {
-        return 1L << (place % PAGE_LENGTH);
+        return 1L << (index % PAGE_LENGTH);
     }
 
     private int lowestFree()
@@ -99,51 +99,51 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return pageNumber * PAGE_LENGTH + Long.numberOfTrailingZeros(~usedIn(pageNumber));
     }
 
-    private long idAt(final int place)
+    private long idAt(final int index)
     {
-        return pages.get(place / PAGE_LENGTH).ids[place % PAGE_LENGTH];
+        return pages.get(index / PAGE_LENGTH).ids[index % PAGE_LENGTH];
     }
 
-    /** Frees the place of a log timer that has fired, and returns the machine's id for it. */
+    /** Frees the index of a log timer that has fired, and returns the machine's id for it. */
     long take(final long logTimerId)
     {
-        final int place = (int)logTimerId;
-        free(place);
-        return idAt(place);
+        final int index = (int)logTimerId;
+        free(index);
+        return idAt(index);
     }
 
-    private long logTimerId(final int place)
+    private long logTimerId(final int index)
     {
-        return (long)machineNumber << 32 | place;
+        return (long)machineNumber << 32 | index;
     }
 
-    private void use(final int place, final long timerId)
+    private void use(final int index, final long timerId)
     {
-        final Page page = pages.computeIfAbsent(place / PAGE_LENGTH, number -> new Page());
-        page.ids[place % PAGE_LENGTH] = timerId;
-        page.used |= bitOf(place);
-        placeById.put(timerId, place);
+        final Page page = pages.computeIfAbsent(index / PAGE_LENGTH, number -> new Page());
+        page.ids[index % PAGE_LENGTH] = timerId;
+        page.used |= bitOf(index);
+        indexById.put(timerId, index);
     }
 
-    private void free(final int place)
+    private void free(final int index)
     {
-        placeById.remove(idAt(place));
-        pages.get(place / PAGE_LENGTH).used &= ~bitOf(place);
-        firstFree = Math.min(firstFree, place);
+        indexById.remove(idAt(index));
+        pages.get(index / PAGE_LENGTH).used &= ~bitOf(index);
+        firstFree = Math.min(firstFree, index);
     }
 
-    /** Returns the place and id of each timer, in pairs. */
+    /** Returns the index and id of each timer, in pairs. */
     long[] copy()
     {
-        final long[] copy = new long[2 * placeById.size()];
+        final long[] copy = new long[2 * indexById.size()];
         int next = 0;
         for (final int pageNumber : pages.keySet().stream().mapToInt(Integer::intValue).sorted().toArray())
         {
             for (long left = usedIn(pageNumber); left != 0; left &= left - 1)
             {
-                final int place = pageNumber * PAGE_LENGTH + Long.numberOfTrailingZeros(left);
-                copy[next++] = place;
-                copy[next++] = idAt(place);
+                final int index = pageNumber * PAGE_LENGTH + Long.numberOfTrailingZeros(left);
+                copy[next++] = index;
+                copy[next++] = idAt(index);
             }
         }
         return copy;
@@ -152,7 +152,7 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     /** Forgets all timers. Synod replaces the log's timers itself. */
     void clear()
     {
-        placeById.clear();
+        indexById.clear();
         pages.values().forEach(page -> page.used = 0);
         firstFree = 0;
     }
@@ -163,13 +163,13 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         clear();
         for (int i = 0; i < count; i++)
         {
-            final long place = in.readLong();
+            final long index = in.readLong();
             final long timerId = in.readLong();
-            if (place < 0 || place > Integer.MAX_VALUE || isUsed((int)place) || placeById.containsKey(timerId))
+            if (index < 0 || index > Integer.MAX_VALUE || isUsed((int)index) || indexById.containsKey(timerId))
             {
                 throw new IOException("the snapshot has an invalid or duplicate entry for timer " + timerId);
             }
-            use((int)place, timerId);
+            use((int)index, timerId);
         }
     }
 }

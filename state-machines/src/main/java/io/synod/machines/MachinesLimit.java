@@ -14,17 +14,17 @@ import io.synod.StateLimit;
 /** Combines the limits of several state machines that share the heap. Each checks its own machine's commands. */
 final class MachinesLimit implements StateLimit
 {
-    private static final long NO_OUTSIDE = -1;
+    private static final long NOT_NESTED = -1;
 
     /** The limit for commands without a name prefix; null if none. */
     private final StateLimit main;
     private final MachineEntry[] machines;
     private final StateLimit[] all;
     /** Whether each machine may use the heap that the others leave. Otherwise each gets an equal part. */
-    private boolean isCommon;
+    private boolean isHeapShared;
 
     /** If this group is itself nested among other machines, the heap that those machines use. */
-    private volatile long outsideBytes = NO_OUTSIDE;
+    private volatile long outsideBytes = NOT_NESTED;
 
     MachinesLimit(final StateLimit main, final MachineEntry... machines)
     {
@@ -37,10 +37,10 @@ final class MachinesLimit implements StateLimit
     @Override
     public void onStart(final int memberId, final long heapBytes)
     {
-        isCommon = Stream.of(all).allMatch(limit -> limit.heapBytes() >= 0);
+        isHeapShared = Stream.of(all).allMatch(limit -> limit.heapBytes() >= 0);
         for (final StateLimit limit : all)
         {
-            limit.onStart(memberId, isCommon ? heapBytes : heapBytes / all.length);
+            limit.onStart(memberId, isHeapShared ? heapBytes : heapBytes / all.length);
         }
     }
 
@@ -78,7 +78,7 @@ final class MachinesLimit implements StateLimit
     {
         for (final StateLimit limit : all)
         {
-            limit.onOtherLogsHeap(isCommon ? bytes : bytes / all.length);
+            limit.onOtherLogsHeap(isHeapShared ? bytes : bytes / all.length);
         }
     }
 
@@ -94,7 +94,7 @@ final class MachinesLimit implements StateLimit
     /** Updates a limit with the heap that the other machines use, and returns it. */
     private StateLimit upToDate(final StateLimit limit)
     {
-        if (isCommon && (all.length > 1 || outsideBytes != NO_OUTSIDE))
+        if (isHeapShared && (all.length > 1 || outsideBytes != NOT_NESTED))
         {
             long bytes = Math.max(0, outsideBytes);
             for (final StateLimit other : all)
@@ -191,7 +191,7 @@ final class MachinesLimit implements StateLimit
         return new UnsafeBuffer(name.address(bytes));
     }
 
-    /** Never issues a command for an unused machine, because some members may not have it yet. */
+    /** Returns a command that a limit wants appended. Skips unused machines, which some members may not have yet. */
     @Override
     public byte[] ownCommand()
     {

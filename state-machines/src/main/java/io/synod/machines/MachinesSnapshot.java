@@ -18,19 +18,19 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
 {
     /** "SYNODSM" and the version. */
     private static final long FIRST_FORMAT = 0x53594e4f44534d01L;
-    /** Adds the time at which the cluster was restored from a backup. */
+    /** The second format, which adds the time at which the cluster was restored from a backup. */
     private static final long FORMAT = 0x53594e4f44534d02L;
 
     private final List<MachinePart> parts = new ArrayList<>();
     private final long restoredNs;
-    private boolean isWhole;
+    private boolean isComplete;
 
     private MachinesSnapshot(final long restoredNs)
     {
         this.restoredNs = restoredNs;
     }
 
-    /** Returns a snapshot without any parts, which stands for unused machines. */
+    /** Returns a snapshot without any parts, which means that all machines are unused. */
     static byte[] ofNothing()
     {
         return ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(FIRST_FORMAT).putInt(0).array();
@@ -52,12 +52,12 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
                 taken.parts.add(part);
                 machine.checkRestores();
             }
-            taken.isWhole = true;
+            taken.isComplete = true;
             return taken;
         }
         finally
         {
-            if (!taken.isWhole)
+            if (!taken.isComplete)
             {
                 taken.close();
             }

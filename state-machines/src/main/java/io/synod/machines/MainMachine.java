@@ -18,14 +18,14 @@ import io.synod.StateLimit;
 import io.synod.StateTable;
 
 /**
- * Hosts one unnamed main state machine together with named ones:
+ * Runs one unnamed main state machine together with named ones:
  * <pre>{@code
  * SynodNode.builder(memberId, members, directory)
  *     .stateMachine(new MainMachine(new StoreMachine()).add("tree", new TreeMachine()))
  *     .start();
  * }</pre>
  * Clients of the main state machine use the log directly, and clients of the others use a {@link MachineLog}. This lets
- * you add state machines to a cluster that has hosted only the main one. Until a named state machine receives its first
+ * you add state machines to a cluster that has run only the main one. Until a named state machine receives its first
  * command, it has no effect, and members with and without it work together.
  * <p>
  * The main state machine's commands and queries must not start with a visible ASCII character, its snapshots must not
@@ -83,7 +83,7 @@ public final class MainMachine implements ReplicatedStateMachine
     @Override
     public StateLimit limit()
     {
-        return others.limitBeside(main.limit());
+        return others.limitWith(main.limit());
     }
 
     @Override
@@ -141,14 +141,14 @@ public final class MainMachine implements ReplicatedStateMachine
         {
             return main.snapshot();
         }
-        final Snapshot ofOthers = others.snapshot();
-        final Snapshot ofMain = ofOthers == null ? null : main.snapshot();
-        if (ofMain == null)
+        final Snapshot othersSnapshot = others.snapshot();
+        final Snapshot mainSnapshot = othersSnapshot == null ? null : main.snapshot();
+        if (mainSnapshot == null)
         {
-            CloseHelper.close(ofOthers);
+            CloseHelper.close(othersSnapshot);
             return null;
         }
-        return new BothSnapshots(ofOthers, ofMain);
+        return new BothSnapshots(othersSnapshot, mainSnapshot);
     }
 
     private record BothSnapshots(Snapshot others, Snapshot main) implements Snapshot

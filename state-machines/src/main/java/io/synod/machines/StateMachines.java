@@ -22,7 +22,7 @@ import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
 /**
- * Hosts several named state machines on one log. On every member:
+ * Runs several named state machines on one log. On every member:
  * <pre>{@code
  * SynodNode.builder(memberId, members, directory)
  *     .stateMachine(new StateMachines().add("bank", new Bank()).add("votes", new Votes()))
@@ -49,7 +49,7 @@ public final class StateMachines implements ReplicatedStateMachine
     private final Long2ObjectHashMap<MachineEntry> byKey = new Long2ObjectHashMap<>();
     private final Addressed addressed = new Addressed();
     private MachinesLimit limit;
-    /** Sorted by name, regardless of the order in which they were added. */
+    /** The machines, sorted by name regardless of the order in which they were added. */
     private MachineEntry[] machines = {};
     private boolean isStarted;
     /** Replicated time of the last restore from a backup; 0 if there was none. */
@@ -81,7 +81,7 @@ public final class StateMachines implements ReplicatedStateMachine
         }
         byKey.put(added.name.key, added);
         machines = ArrayUtil.add(machines, added);
-        Arrays.sort(machines, Comparator.comparingLong(hosted -> hosted.name.key));
+        Arrays.sort(machines, Comparator.comparingLong(entry -> entry.name.key));
         return this;
     }
 
@@ -123,11 +123,11 @@ public final class StateMachines implements ReplicatedStateMachine
     @Override
     public StateLimit limit()
     {
-        return limitBeside(null);
+        return limitWith(null);
     }
 
     /** Returns the combined limit. {@code main} checks the requests without a name prefix, and may be null. */
-    StateLimit limitBeside(final StateLimit main)
+    StateLimit limitWith(final StateLimit main)
     {
         if (limit == null)
         {
@@ -136,7 +136,7 @@ public final class StateMachines implements ReplicatedStateMachine
         return limit;
     }
 
-    /** Whether a command or query begins with the name of a hosted machine. */
+    /** Whether a command or query begins with the name of one of these machines. */
     boolean isFor(final DirectBuffer buffer, final int offset, final int length)
     {
         return find(buffer, offset, length) != null;
@@ -194,8 +194,8 @@ public final class StateMachines implements ReplicatedStateMachine
     }
 
     /**
-     * Combines the digests of the state machines that the last command, or a timer next to it, has changed. A new or
-     * unused state machine does not contribute, so members with and without it agree.
+     * Combines the digests of the state machines that were changed by the last command, or by a timer just before or
+     * after it. A new or unused state machine does not contribute, so members with and without it agree.
      */
     @Override
     public long digest()

@@ -24,10 +24,10 @@ final class ChroniclePrerequisites
     }
 
     /**
-     * Checks the class path and the flags. Switches off Chronicle Map's usage reports, in case another library has
-     * brought {@code chronicle-analytics}, and its announcements in the log.
+     * Checks the class path and the flags. Disables Chronicle Map's startup banner, and its usage reports in case
+     * another library depends on {@code chronicle-analytics}.
      *
-     * @throws IllegalStateException if something is missing; the message says what to add.
+     * @throws IllegalStateException if something is missing; the message names what to add.
      */
     static void check()
     {

@@ -19,7 +19,7 @@ import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
 
 /**
- * A large, replicated, off-heap hash map, hosted by a {@link MapMachine} on each member. It has no key order and no
+ * A large, replicated, off-heap hash map, kept by a {@link MapMachine} on each member. It has no key order and no
  * history; for those, use {@code io.synod.store.Store}.
  * <pre>{@code
  * LargeMap map = LargeMap.on(log);
@@ -52,8 +52,8 @@ public final class LargeMap
     /**
      * Opens the map of a cluster.
      *
-     * @param log a node or a client, which the caller remains responsible for closing. If the members host several
-     *            state machines, pass a {@code MachineLog}.
+     * @param log a node or a client, which the caller remains responsible for closing. If the members run several state
+     *     machines, pass a {@code MachineLog}.
      */
     public static LargeMap on(final OrderedLog log)
     {
@@ -69,7 +69,7 @@ public final class LargeMap
      */
     public CompletableFuture<Void> put(final byte[] key, final byte[] value)
     {
-        return set(Arrays.asList(key, present(value))).thenApply(found -> null);
+        return set(Arrays.asList(key, nonNull(value))).thenApply(found -> null);
     }
 
     /**
@@ -84,7 +84,7 @@ public final class LargeMap
         entries.forEach((key, value) ->
         {
             fields.add(key);
-            fields.add(present(value));
+            fields.add(nonNull(value));
         });
         return set(fields).thenApply(found -> null);
     }
@@ -98,7 +98,7 @@ public final class LargeMap
      */
     public CompletableFuture<Boolean> putIfAbsent(final byte[] key, final byte[] value)
     {
-        return swap(key, null, present(value));
+        return swap(key, null, nonNull(value));
     }
 
     /**
@@ -111,7 +111,7 @@ public final class LargeMap
      */
     public CompletableFuture<Boolean> replace(final byte[] key, final byte[] expected, final byte[] value)
     {
-        return swap(key, present(expected), present(value));
+        return swap(key, nonNull(expected), nonNull(value));
     }
 
     /**
@@ -134,7 +134,7 @@ public final class LargeMap
      */
     public CompletableFuture<Boolean> remove(final byte[] key, final byte[] expected)
     {
-        return swap(key, present(expected), null);
+        return swap(key, nonNull(expected), null);
     }
 
     /**
@@ -194,7 +194,7 @@ public final class LargeMap
         });
     }
 
-    private static byte[] present(final byte[] value)
+    private static byte[] nonNull(final byte[] value)
     {
         return Objects.requireNonNull(value, "a value must not be null: use remove");
     }

@@ -8,7 +8,7 @@ final class MapLimits
     {
     }
 
-    /** A null value means that the key is removed. */
+    /** Checks the lengths of a key and its value. A null value means that the key is removed. */
     static String problemOf(final byte[] key, final byte[] value)
     {
         if (key == null || key.length == 0 || key.length > LargeMap.MAX_KEY_LENGTH)

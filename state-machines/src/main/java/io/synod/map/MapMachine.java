@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The state machine behind a {@link LargeMap}. Host it on every member:
+ * The state machine that implements a {@link LargeMap}. Run it on every member:
  * <pre>{@code
  * SynodNode.builder(memberId, members, directory).stateMachine(new MapMachine()).start();
  * }</pre>
@@ -54,7 +54,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
 
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private Table table;
-    /** Part of the replicated state: with different limits, members would refuse different commands. */
+    /** The size limit. It is replicated state: with different limits, members would refuse different commands. */
     private long limit;
     private long entries;
     private long bytes;
@@ -112,7 +112,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
             "the bytes begin with a name, and the members host this map alone: use the log without MachineLog");
     }
 
-    /** Decodes the whole command before it changes anything. */
+    /** Applies a command and returns the response. Nothing changes until the whole command is decoded. */
     private byte[] apply(final ByteBuffer in)
     {
         final int kind = in.get();
@@ -151,7 +151,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         return Message.ofNumbers(Message.DONE, found);
     }
 
-    /** A change that makes no entry longer always fits, so that a full map can still be used and emptied. */
+    /** Whether a change fits the limit. It always does if no entry grows, so that a full map can be emptied. */
     private boolean fits(final List<byte[]> fields)
     {
         long upperBound = 0;
@@ -302,10 +302,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         }
     }
 
-    /**
-     * Frees the off-heap memory. Call this after closing the node; otherwise it is freed at some later garbage
-     * collection.
-     */
+    /** Frees the off-heap memory, which otherwise waits for a garbage collection. Close the node first. */
     @Override
     public void close()
     {

@@ -21,11 +21,11 @@ final class Message
     /** Query without fields. Response: entries, bytes and the limit. */
     static final int STATUS = 5;
 
-    /** The first of the response kinds. */
+    /** Response: success. The remaining constants are responses too. */
     static final int DONE = 0;
     /** The key had another value, or none. */
     static final int NOT_DONE = 1;
-    /** Followed by an error message, like {@link #REFUSED}. */
+    /** The map is full. An error message follows, as it does for {@link #REFUSED}. */
     static final int FULL = 2;
     static final int REFUSED = 3;
 

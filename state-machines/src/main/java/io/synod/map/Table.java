@@ -27,7 +27,7 @@ final class Table implements AutoCloseable
     private static final int SEGMENT_SHARE = 2 << 20;
     private static final int MIN_SEGMENTS = 4;
     private static final int MAX_SEGMENTS = 1 << 16;
-    /** Fits the longest key with two of the longest values. The OS commits only the pages that are used. */
+    /** The bytes of a tier: enough for the longest key and two longest values. The OS commits only used pages. */
     private static final int TIER_LENGTH = 9 << 18;
     private static final int TIER_ENTRIES = 2 << 10;
     private static final int CHUNK_LENGTH = 32;
@@ -165,8 +165,8 @@ final class Table implements AutoCloseable
     }
 
     /**
-     * Returns the next segment of the snapshot, unordered and as of its start, or null after the last one. Drops that
-     * segment's old values.
+     * Returns the next segment of the snapshot, unordered and as it was when the snapshot began, or null after the last
+     * one. Drops that segment's old values.
      */
     synchronized List<Map.Entry<byte[], byte[]>> thaw()
     {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /**
  * Encodes a key's value in the table. While a snapshot still needs the key's earlier (frozen) value, both are stored.
- * Null stands for a missing key.
+ * Null means a missing key.
  * <pre>
  *   SINGLE  value
  *   CHANGED length of the frozen value, or -1; frozen value; value

@@ -25,7 +25,7 @@ import io.synod.store.StoreException;
  */
 public class Acquirable extends StoreUser
 {
-    /** How long {@link #tryAcquire()} waits for a reply. A cluster that has lost its leader has a new one by then. */
+    /** How long {@link #tryAcquire()} waits for a reply. This is enough for a failover. */
     private static final Duration ANSWER_TIME = Duration.ofSeconds(3);
 
     private final String kind;
@@ -33,8 +33,8 @@ public class Acquirable extends StoreUser
     private final UnaryOperator<List<KeyValue>> awaited;
 
     /**
-     * An exclusive lock. Each waiter puts a key under the prefix. The value begins with the kind and a space, and ends
-     * with the label, which is for operators and other processes to read.
+     * Creates an exclusive lock. Each waiter puts a key under the prefix. The value begins with the kind and a space,
+     * and ends with the label, which is for operators and other processes to read.
      */
     Acquirable(final Store store, final String prefix, final String kind, final String label)
     {
@@ -42,8 +42,8 @@ public class Acquirable extends StoreUser
     }
 
     /**
-     * A lock with its own admission rule. From the keys ahead of a waiter, {@code awaited} selects those of which one
-     * must leave before the waiter can acquire the lock. If it selects none, the waiter has the lock.
+     * Creates a lock with a custom admission rule. From the keys ahead of a waiter, {@code awaited} selects those that
+     * block it; the waiter checks again when one of them is deleted. If it selects none, the waiter has the lock.
      */
     Acquirable(
         final Store store,
@@ -78,7 +78,7 @@ public class Acquirable extends StoreUser
 
     static void giveBack(final HeldLock unwanted)
     {
-        Outcomes.letRun(unwanted.release());
+        Outcomes.ignore(unwanted.release());
     }
 
     /**
@@ -128,40 +128,40 @@ public class Acquirable extends StoreUser
         return acquireAsync(true);
     }
 
-    private CompletableFuture<HeldLock> acquireAsync(final boolean isPatient)
+    private CompletableFuture<HeldLock> acquireAsync(final boolean mayWait)
     {
         final CompletableFuture<HeldLock> held = new CompletableFuture<>();
-        begin(held, isPatient);
+        begin(held, mayWait);
         return held;
     }
 
-    void begin(final CompletableFuture<HeldLock> held, final boolean isPatient)
+    void begin(final CompletableFuture<HeldLock> held, final boolean mayWait)
     {
         // tryAcquire must not wait until the cluster is back.
-        Outcomes.then(isPatient ? Outcomes.untilKnown(store::sharedLease) : store.sharedLease(),
-            lease -> join(lease, held, isPatient), held::completeExceptionally);
+        Outcomes.then(mayWait ? Outcomes.untilKnown(store::sharedLease) : store.sharedLease(),
+            lease -> join(lease, held, mayWait), held::completeExceptionally);
     }
 
-    private void join(final HeldLease lease, final CompletableFuture<HeldLock> held, final boolean isPatient)
+    private void join(final HeldLease lease, final CompletableFuture<HeldLock> held, final boolean mayWait)
     {
         if (held.isDone())
         {
             return;
         }
         final Waiter waiter =
-            new Waiter(store, prefix, lease, kind + " " + lease.newName() + " " + label, awaited, isPatient);
-        Outcomes.onFailure(held, thrown -> Outcomes.letRun(waiter.leave()));
-        Outcomes.then(waiter.turn, nothing -> Outcomes.complete(held, new HeldLock(waiter), Acquirable::giveBack),
-            thrown -> end(waiter.isLeaving(), held, isPatient, thrown));
-        if (!held.isDone() && !waiter.turn.isDone())
+            new Waiter(store, prefix, lease, kind + " " + lease.newName() + " " + label, awaited, mayWait);
+        Outcomes.onFailure(held, thrown -> Outcomes.ignore(waiter.leave()));
+        Outcomes.then(waiter.granted, nothing -> Outcomes.complete(held, new HeldLock(waiter), Acquirable::giveBack),
+            thrown -> onWaitFailed(waiter.isLeaving(), held, mayWait, thrown));
+        if (!held.isDone() && !waiter.granted.isDone())
         {
             waiter.join();
         }
     }
 
     /** Handles a failed wait. If the lease was lost, as in an outage, rejoins at the end of the queue. */
-    final void end(
-        final boolean isLeaving, final CompletableFuture<HeldLock> held, final boolean isPatient, final Throwable why)
+    final void onWaitFailed(
+        final boolean isLeaving, final CompletableFuture<HeldLock> held, final boolean mayWait, final Throwable why)
     {
         final boolean isLost = why instanceof LostLockException ||
             why instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE;
@@ -170,6 +170,6 @@ public class Acquirable extends StoreUser
             held.completeExceptionally(why);
             return;
         }
-        Outcomes.later(store, () -> begin(held, isPatient), closed -> held.completeExceptionally(why));
+        Outcomes.later(store, () -> begin(held, mayWait), closed -> held.completeExceptionally(why));
     }
 }

@@ -30,8 +30,8 @@ final class BarrierParty extends StoreUser implements WatchListener
     private final int parties;
     private final LiveKeys keys;
     private final CompletableFuture<Long> passed = new CompletableFuture<>();
-    /** Null until this party joins. Guarded by this object, like the fields below. */
-    private String mine;
+    /** This party's key; null until it joins. Guarded by this object, like the fields below. */
+    private String ownKey;
     /** A revision at which this party's key existed; 0 while the party is still joining. */
     private long joinedAt;
     /** Whether the key was deleted because its lease ended. */
@@ -45,8 +45,8 @@ final class BarrierParty extends StoreUser implements WatchListener
         keys = new LiveKeys(store, KeyRange.prefix(prefix), this, this);
     }
 
-    /** Arrives at the barrier. The future holds the revision at which it opened; cancel it to leave. */
-    CompletableFuture<Long> come()
+    /** Arrives at the barrier. The future yields the revision at which it opened; cancel it to leave. */
+    CompletableFuture<Long> arrive()
     {
         Outcomes.then(passed, (revision, thrown) -> leave());
         keys.start();
@@ -69,12 +69,12 @@ final class BarrierParty extends StoreUser implements WatchListener
 
     private synchronized void begin(final String key)
     {
-        mine = key;
+        ownKey = key;
         joinedAt = 0;
         isGone = false;
     }
 
-    /** Idempotent. Never puts the key again after {@link #leave}. */
+    /** Puts this party's key if it is missing, but never after {@link #leave}. */
     private synchronized CompletableFuture<TxnResult> put(final String key, final long lease)
     {
         if (passed.isDone())
@@ -93,18 +93,18 @@ final class BarrierParty extends StoreUser implements WatchListener
         }
         else
         {
-            look();
+            openIfLast();
         }
     }
 
     private synchronized void leave()
     {
         keys.close();
-        if (mine != null)
+        if (ownKey != null)
         {
             // If this fails, the key expires with its lease.
-            final String key = mine;
-            Outcomes.letRun(Outcomes.untilKnown(() -> store.delete(key)));
+            final String key = ownKey;
+            Outcomes.ignore(Outcomes.untilKnown(() -> store.delete(key)));
         }
     }
 
@@ -113,15 +113,15 @@ final class BarrierParty extends StoreUser implements WatchListener
     {
         for (final Change change : changes)
         {
-            if (change.key().equals(mine))
+            if (change.key().equals(ownKey))
             {
-                onMine(change);
+                onOwnChange(change);
             }
         }
-        look();
+        openIfLast();
     }
 
-    private void onMine(final Change change)
+    private void onOwnChange(final Change change)
     {
         if (!change.isDeleted())
         {
@@ -143,13 +143,13 @@ final class BarrierParty extends StoreUser implements WatchListener
         return party.version() == 1;
     }
 
-    private void look()
+    private void openIfLast()
     {
         if (joinedAt == 0 || isGone || isOpening || passed.isDone())
         {
             return;
         }
-        if (!keys.all().containsKey(mine))
+        if (!keys.all().containsKey(ownKey))
         {
             if (keys.readRevision() >= joinedAt)
             {
@@ -160,7 +160,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         }
         final List<KeyValue> waiting = keys.all().values().stream().filter(BarrierParty::isWaiting)
             .sorted(Comparator.comparingLong(KeyValue::created)).limit(parties).toList();
-        if (waiting.size() == parties && waiting.get(parties - 1).key().equals(mine))
+        if (waiting.size() == parties && waiting.get(parties - 1).key().equals(ownKey))
         {
             open(waiting);
         }
@@ -170,11 +170,11 @@ final class BarrierParty extends StoreUser implements WatchListener
     private void open(final List<KeyValue> waiting)
     {
         isOpening = true;
-        final Condition[] areThere = waiting.stream()
+        final Condition[] arePresent = waiting.stream()
             .map(party -> Condition.isUnchanged(party.key(), party.revision())).toArray(Condition[]::new);
         final Op[] steps = waiting.stream()
             .map(party -> Op.put(party.key(), NOTHING).withLease(party.lease())).toArray(Op[]::new);
-        Outcomes.then(store.commit(Txn.when(areThere).then(steps)), this::onOpened);
+        Outcomes.then(store.commit(Txn.when(arePresent).then(steps)), this::onOpened);
     }
 
     private synchronized void onOpened(final TxnResult done, final Throwable thrown)
@@ -187,7 +187,7 @@ final class BarrierParty extends StoreUser implements WatchListener
         else if (thrown != null || !done.succeeded())
         {
             // The parties may have changed meanwhile, and this one may be the last again.
-            look();
+            openIfLast();
         }
     }
 

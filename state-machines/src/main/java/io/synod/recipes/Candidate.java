@@ -10,8 +10,8 @@ import io.synod.support.Causes;
 import io.synod.support.Uncaught;
 
 /**
- * A process that takes part in a {@link LeaderElection}, until it is closed. After it has lost the leadership, it
- * automatically stands for election again.
+ * A process that participates in a {@link LeaderElection}, until it is closed. After it has lost the leadership, it
+ * automatically rejoins the election.
  */
 public final class Candidate implements AutoCloseable
 {
@@ -26,14 +26,14 @@ public final class Candidate implements AutoCloseable
     /** The chain of listener calls, which run one at a time. */
     private CompletableFuture<Void> calls = CompletableFuture.completedFuture(null);
     /** Completes when the listener has been notified of the end of the last leadership. */
-    private CompletableFuture<Void> heard = calls;
+    private CompletableFuture<Void> lossReported = calls;
     private CompletableFuture<HeldLock> next;
     /** Completes when this candidate has handled the outcome of {@link #next}. */
-    private CompletableFuture<Void> nextSeen;
+    private CompletableFuture<Void> nextHandled;
     private boolean isClosed;
     /** How many attempts in a row have failed with {@link Reason#CLUSTER_REPLACED}. */
     private int replacements;
-    /** Pause before standing again. Doubles after each failure to lead, so that retries do not fill the disk. */
+    /** The delay before rejoining. It doubles after each failure to lead, so that retries do not fill the disk. */
     private long pauseMs = MIN_PAUSE_MS;
 
     Candidate(final Store store, final Acquirable lock, final ElectionListener listener)
@@ -46,7 +46,7 @@ public final class Candidate implements AutoCloseable
     void run()
     {
         final CompletableFuture<HeldLock> leadership;
-        final CompletableFuture<Void> seen = new CompletableFuture<>();
+        final CompletableFuture<Void> handled = new CompletableFuture<>();
         synchronized (this)
         {
             if (isClosed)
@@ -55,7 +55,7 @@ public final class Candidate implements AutoCloseable
             }
             leadership = lock.acquireAsync();
             next = leadership;
-            nextSeen = seen;
+            nextHandled = handled;
         }
         Outcomes.then(leadership, (held, thrown) ->
         {
@@ -73,12 +73,13 @@ public final class Candidate implements AutoCloseable
             {
                 runLater();
             }
-            seen.complete(null);
+            handled.complete(null);
         });
     }
 
     /**
-     * After a restore, the main log fails only the requests in flight, whereas a named log fails all later ones too.
+     * Whether the store's log is gone for good. After a restore from a backup, the cluster's main log fails only the
+     * requests in flight, whereas a named log fails all later ones too.
      */
     private synchronized boolean isLogGone(final Throwable thrown)
     {
@@ -87,7 +88,7 @@ public final class Candidate implements AutoCloseable
         return reason == Reason.NO_SUCH_LOG || replacements > MAX_REPLACEMENTS;
     }
 
-    /** Stands for election again after a pause, which lets others lead first and limits the retry rate. */
+    /** Rejoins the election after a pause, which lets others lead first and limits the retry rate. */
     private synchronized void runLater()
     {
         if (!isClosed)
@@ -102,7 +103,7 @@ public final class Candidate implements AutoCloseable
         final long sinceNs = store.clock().nanoTime();
         synchronized (this)
         {
-            heard = isOver;
+            lossReported = isOver;
         }
         call(() -> begin(leadership));
         Outcomes.then(leadership.lost(), (nothing, thrown) ->
@@ -122,7 +123,7 @@ public final class Candidate implements AutoCloseable
         }
     }
 
-    /** This candidate was elected, but failed at its job. Call this before the leadership is released. */
+    /** Records that this candidate was elected but failed at its job. Call it before releasing the leadership. */
     synchronized void onFailure()
     {
         pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
@@ -138,7 +139,7 @@ public final class Candidate implements AutoCloseable
         {
             onFailure();
             // A process that cannot lead must let others lead.
-            Outcomes.letRun(leadership.release());
+            Outcomes.ignore(leadership.release());
             throw ex;
         }
     }
@@ -166,28 +167,28 @@ public final class Candidate implements AutoCloseable
     public CompletableFuture<Void> leave()
     {
         final CompletableFuture<HeldLock> last;
-        final CompletableFuture<Void> seen;
+        final CompletableFuture<Void> handled;
         synchronized (this)
         {
             isClosed = true;
             last = next;
-            seen = nextSeen;
+            handled = nextHandled;
         }
         // The election may have just been won. The listener then gets onElected, followed by onLost.
         final boolean isElected = last != null && !last.cancel(false) && !last.isCompletedExceptionally();
-        return isElected ? seen.thenCompose(nothing -> last.join().release(this::calls)) :
+        return isElected ? handled.thenCompose(nothing -> last.join().release(this::calls)) :
             CompletableFuture.completedFuture(null);
     }
 
     /** Like {@link #leave}, but also waits for the listener's {@code onLost} call if the lease was lost. */
     CompletableFuture<Void> leaveInOrder()
     {
-        return leave().thenCompose(nothing -> heard());
+        return leave().thenCompose(nothing -> lossReported());
     }
 
-    private synchronized CompletableFuture<Void> heard()
+    private synchronized CompletableFuture<Void> lossReported()
     {
-        return heard;
+        return lossReported;
     }
 
     /** As {@link #leave}, but waits for it to complete, unless it is called from the listener. */

@@ -16,15 +16,15 @@ public final class ClaimedElement implements AutoCloseable
 {
     private final KeyValue element;
     private final String claim;
-    private final LeasedKey own;
+    private final LeasedKey leasedKey;
     /** True if the element was marked done, false if it was released, and null before either. */
     private final AtomicReference<Boolean> isDone = new AtomicReference<>();
 
-    ClaimedElement(final KeyValue element, final String claim, final LeasedKey own)
+    ClaimedElement(final KeyValue element, final String claim, final LeasedKey leasedKey)
     {
         this.element = element;
         this.claim = claim;
-        this.own = own;
+        this.leasedKey = leasedKey;
     }
 
     /** The element. Do not change the array. */
@@ -42,7 +42,7 @@ public final class ClaimedElement implements AutoCloseable
     /** Whether the element is certain to still belong to this process. Once false, it stays false. */
     public boolean isHeld()
     {
-        return own.isHeld();
+        return leasedKey.isHeld();
     }
 
     /**
@@ -51,7 +51,7 @@ public final class ClaimedElement implements AutoCloseable
      */
     public CompletableFuture<Void> lost()
     {
-        return own.over;
+        return leasedKey.over;
     }
 
     /**
@@ -71,11 +71,12 @@ public final class ClaimedElement implements AutoCloseable
         return end(true).thenApply(wasThere -> wasThere && isDone.get());
     }
 
-    /** The first call decides whether the element is done or released. */
+    /** Ends the claim. The first call decides whether the element is done or released. */
     private CompletableFuture<Boolean> end(final boolean isNowDone)
     {
         isDone.compareAndSet(null, isNowDone);
-        return isDone.get() ? own.release(Op.delete(element.key()), Op.delete(claim)) : own.release(Op.delete(claim));
+        return isDone.get() ? leasedKey.release(Op.delete(element.key()), Op.delete(claim)) :
+            leasedKey.release(Op.delete(claim));
     }
 
     /**

@@ -15,8 +15,8 @@ import java.util.Properties;
 import java.util.TreeMap;
 
 /**
- * Texts in a file that is readable by people and as {@link Properties}: UTF-8, one line each. Its modification time
- * says when the texts were last known to be up to date.
+ * The local copy of a {@link LiveConfig}: a UTF-8 file in the format of {@link Properties}. Its modification time
+ * records when the values were last known to be up to date.
  */
 final class ConfigFile
 {

@@ -13,32 +13,33 @@ import java.util.TreeMap;
 final class ConfigView
 {
     /** A local change at a revision. The text is null for a removal. */
-    private record Own(long revision, String text)
+    private record LocalChange(long revision, String text)
     {
     }
 
     /** Guarded by this object, like the next two fields. */
-    private final Map<String, Own> own = new HashMap<>();
+    private final Map<String, LocalChange> localChanges = new HashMap<>();
     private Map<String, String> received = Map.of();
     private long reportedRevision;
-    /** Replaced, never modified. */
-    private volatile Map<String, String> seen = Map.of();
+    /** The merged values. The map is replaced, never modified. */
+    private volatile Map<String, String> merged = Map.of();
 
     /** Sets the cluster's values as of a revision. */
     synchronized void onReceived(final Map<String, String> texts, final long revision)
     {
         received = texts;
         reportedRevision = revision;
-        own.values().removeIf(mine -> mine.revision() <= revision);
+        localChanges.values().removeIf(change -> change.revision() <= revision);
         merge();
     }
 
     /** Records a change by this process. A null text is a removal. */
     synchronized void onChanged(final String key, final String text, final long revision)
     {
-        if (revision > reportedRevision && (!own.containsKey(key) || revision > own.get(key).revision()))
+        if (revision > reportedRevision && (!localChanges.containsKey(key) ||
+            revision > localChanges.get(key).revision()))
         {
-            own.put(key, new Own(revision, text));
+            localChanges.put(key, new LocalChange(revision, text));
             merge();
         }
     }
@@ -46,13 +47,13 @@ final class ConfigView
     private void merge()
     {
         final Map<String, String> next = new TreeMap<>(received);
-        own.forEach((key, mine) -> next.put(key, mine.text()));
+        localChanges.forEach((key, change) -> next.put(key, change.text()));
         next.values().removeIf(text -> text == null);
-        seen = Collections.unmodifiableMap(next);
+        merged = Collections.unmodifiableMap(next);
     }
 
     Map<String, String> all()
     {
-        return seen;
+        return merged;
     }
 }

@@ -33,7 +33,7 @@ public final class DistributedBarrier extends StoreUser
     /**
      * Returns the barrier with the given name. Any thread may use it; each thread that waits counts as one party.
      *
-     * @param store   holds the barrier, in the keys {@code barriers/NAME//...}.
+     * @param store   contains the barrier, in the keys {@code barriers/NAME//...}.
      * @param parties how many must arrive, at least 1. All processes must pass the same number.
      */
     public static DistributedBarrier of(final Store store, final String name, final int parties)
@@ -74,6 +74,6 @@ public final class DistributedBarrier extends StoreUser
     /** As {@link #await()}, without blocking. Cancel the future to stop waiting. */
     public CompletableFuture<Long> awaitAsync()
     {
-        return new BarrierParty(store, prefix, parties).come();
+        return new BarrierParty(store, prefix, parties).arrive();
     }
 }

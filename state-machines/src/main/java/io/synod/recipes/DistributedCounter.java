@@ -31,7 +31,7 @@ public final class DistributedCounter
     /**
      * Returns the counter with the given name. Any thread may use it.
      *
-     * @param store holds the counter, in the keys {@code counters/NAME//...}.
+     * @param store contains the counter, in the keys {@code counters/NAME//...}.
      */
     public static DistributedCounter of(final Store store, final String name)
     {

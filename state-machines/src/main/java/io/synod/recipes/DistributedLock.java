@@ -21,7 +21,7 @@ public final class DistributedLock
     /**
      * Returns the lock with the given name. It can be acquired any number of times, by any thread.
      *
-     * @param store holds the lock, in the keys {@code locks/NAME//...}.
+     * @param store contains the lock, in the keys {@code locks/NAME//...}.
      */
     public static Acquirable of(final Store store, final String name)
     {

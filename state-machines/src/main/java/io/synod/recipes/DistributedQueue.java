@@ -39,7 +39,7 @@ public final class DistributedQueue
      * Returns the queue with the given name. Any thread may use it. Reuse the object: threads that wait on the same
      * instance share their requests.
      *
-     * @param store holds the queue, in the keys {@code queues/NAME//...}.
+     * @param store contains the queue, in the keys {@code queues/NAME//...}.
      */
     public static DistributedQueue of(final Store store, final String name)
     {
@@ -134,6 +134,6 @@ public final class DistributedQueue
 
     private void release(final ClaimedElement unwanted)
     {
-        Outcomes.letRun(unwanted.release());
+        Outcomes.ignore(unwanted.release());
     }
 }

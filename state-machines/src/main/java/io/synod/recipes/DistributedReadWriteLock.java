@@ -30,7 +30,7 @@ public final class DistributedReadWriteLock
     /**
      * Returns the lock with the given name. Any thread may use it.
      *
-     * @param store holds the lock, in the keys {@code read-write-locks/NAME//...}.
+     * @param store contains the lock, in the keys {@code read-write-locks/NAME//...}.
      */
     public static DistributedReadWriteLock of(final Store store, final String name)
     {

@@ -37,7 +37,7 @@ public final class DistributedRegister
     /**
      * Returns the register with the given name. Any thread may use it.
      *
-     * @param store holds the register, in the keys {@code registers/NAME//...}.
+     * @param store contains the register, in the keys {@code registers/NAME//...}.
      */
     public static DistributedRegister of(final Store store, final String name)
     {
@@ -87,7 +87,7 @@ public final class DistributedRegister
      * @return whether the value was set.
      * @throws InterruptedException    if this thread is interrupted while it waits. The value may have been set.
      * @throws UnknownOutcomeException if it is unknown whether the value was set. If no other process sets the same
-     *                                 value, {@link #get} tells you.
+     *     value, {@link #get} shows which.
      */
     public boolean compareAndSet(final byte[] expected, final byte[] value) throws InterruptedException
     {

@@ -21,7 +21,7 @@ public final class DistributedSemaphore
     /**
      * Returns the semaphore with the given name. Any thread may use it.
      *
-     * @param store   holds the semaphore, in the keys {@code semaphores/NAME//...}.
+     * @param store   contains the semaphore, in the keys {@code semaphores/NAME//...}.
      * @param permits how many may hold it, at least 1. All processes should pass the same number; if they do not, the
      *                highest applies.
      */

@@ -19,10 +19,10 @@ final class EtcdAcquirable extends Acquirable
     }
 
     @Override
-    void begin(final CompletableFuture<HeldLock> held, final boolean isPatient)
+    void begin(final CompletableFuture<HeldLock> held, final boolean mayWait)
     {
-        Outcomes.then(isPatient ? Outcomes.untilKnown(this::lease) : lease(),
-            lease -> join(new EtcdWaiter(store, prefix, lease), held, isPatient), held::completeExceptionally);
+        Outcomes.then(mayWait ? Outcomes.untilKnown(this::lease) : lease(),
+            lease -> join(new EtcdWaiter(store, prefix, lease), held, mayWait), held::completeExceptionally);
     }
 
     private CompletableFuture<HeldLease> lease()
@@ -30,19 +30,19 @@ final class EtcdAcquirable extends Acquirable
         return store.newLease(store.sharedLeaseTtl());
     }
 
-    private void join(final EtcdWaiter waiter, final CompletableFuture<HeldLock> held, final boolean isPatient)
+    private void join(final EtcdWaiter waiter, final CompletableFuture<HeldLock> held, final boolean mayWait)
     {
-        Outcomes.onFailure(held, thrown -> Outcomes.letRun(waiter.leave()));
+        Outcomes.onFailure(held, thrown -> Outcomes.ignore(waiter.leave()));
         if (held.isDone())
         {
             return;
         }
-        Outcomes.then(waiter.join(value, isPatient),
+        Outcomes.then(waiter.join(value, mayWait),
             nothing -> Outcomes.complete(held, new HeldLock(waiter), Acquirable::giveBack),
             thrown ->
             {
-                Outcomes.letRun(waiter.leave());
-                end(!isPatient, held, isPatient, thrown);
+                Outcomes.ignore(waiter.leave());
+                onWaitFailed(!mayWait, held, mayWait, thrown);
             });
     }
 }

@@ -27,7 +27,7 @@ public final class EtcdElection extends StoreUser
     /**
      * Returns the election with the given name.
      *
-     * @param store holds the election, in the keys {@code NAME/...}.
+     * @param store contains the election, in the keys {@code NAME/...}.
      */
     public static EtcdElection of(final Store store, final String name)
     {
@@ -35,7 +35,7 @@ public final class EtcdElection extends StoreUser
     }
 
     /**
-     * Stands for election, and again after each lost leadership, until the candidate is closed.
+     * Joins the election, and rejoins after each lost leadership, until the candidate is closed.
      *
      * @param candidate what {@link #leader} returns while this process leads, such as its address.
      * @return the candidate; close it to leave the election.
@@ -44,9 +44,9 @@ public final class EtcdElection extends StoreUser
     {
         Objects.requireNonNull(candidate, "candidate must not be null");
         Objects.requireNonNull(listener, "listener must not be null");
-        final Candidate taker = new Candidate(store, new EtcdAcquirable(store, prefix, candidate), listener);
-        taker.run();
-        return taker;
+        final Candidate participant = new Candidate(store, new EtcdAcquirable(store, prefix, candidate), listener);
+        participant.run();
+        return participant;
     }
 
     /**

@@ -16,7 +16,7 @@ public final class EtcdLock
     /**
      * Returns the lock with the given name. It can be acquired any number of times, by any thread.
      *
-     * @param store holds the lock, in the keys {@code NAME/...}.
+     * @param store contains the lock, in the keys {@code NAME/...}.
      */
     public static Acquirable of(final Store store, final String name)
     {

@@ -41,35 +41,36 @@ final class EtcdWaiter extends StoreUser implements LockWaiter
     }
 
     /**
-     * Puts the key and acquires the lock, queueing after other waiters only if {@code isPatient}. Fails with a
+     * Puts the key and acquires the lock, queueing after other waiters only if {@code mayWait}. Fails with a
      * {@link LostLockException} if it does not get the lock.
      */
-    CompletableFuture<Void> join(final byte[] value, final boolean isPatient)
+    CompletableFuture<Void> join(final byte[] value, final boolean mayWait)
     {
         // No other waiter uses this key, so putting it twice is harmless.
         return Outcomes.untilKnown(() -> store.commit(Txn.of(Op.put(key, value).withLease(lease))))
-            .thenCompose(joined -> awaitTurn(isPatient));
+            .thenCompose(joined -> awaitTurn(mayWait));
     }
 
-    private CompletableFuture<Void> awaitTurn(final boolean isPatient)
+    private CompletableFuture<Void> awaitTurn(final boolean mayWait)
     {
         return Outcomes.untilKnown(() ->
             store.read(Op.list(KeyRange.prefix(prefix)).withoutValues(), Consistency.LINEARIZABLE)).thenCompose(found ->
             {
-                final Optional<KeyValue> mine = found.keys().stream().filter(any -> any.key().equals(key)).findFirst();
-                if (mine.isEmpty() || !lease.isHeld())
+                final Optional<KeyValue> ownKey = found.keys().stream().filter(any ->
+                    any.key().equals(key)).findFirst();
+                if (ownKey.isEmpty() || !lease.isHeld())
                 {
                     return CompletableFuture.failedFuture(new LostLockException(
                         "the lease has expired, or another client has deleted " + key));
                 }
-                created = mine.get().created();
+                created = ownKey.get().created();
                 final Optional<KeyValue> before = found.keys().stream().filter(other -> other.created() < created)
                     .max(Comparator.comparingLong(KeyValue::created));
                 if (before.isEmpty())
                 {
                     return CompletableFuture.completedFuture(null);
                 }
-                return isPatient ? awaitEnd(before.get(), found.revision()).thenCompose(gone -> awaitTurn(true)) :
+                return mayWait ? awaitEnd(before.get(), found.revision()).thenCompose(gone -> awaitTurn(true)) :
                     CompletableFuture.failedFuture(new LostLockException("the lock is held, or has other waiters"));
             });
     }
@@ -109,7 +110,7 @@ final class EtcdWaiter extends StoreUser implements LockWaiter
         return over;
     }
 
-    /** Revokes the lease, which deletes the key. */
+    /** Leaves by revoking the lease, which deletes the key. */
     @Override
     public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> afterRelease)
     {

@@ -17,7 +17,7 @@ final class Freshness implements AutoCloseable
     private final LiveKeys keys;
     private final Runnable onAnswer;
     private final ScheduledFuture<?> checks;
-    /** On the store's clock. Guarded by this object, like the fields below. */
+    /** When the copy was last up to date, on the store's clock. Guarded by this object, like the fields below. */
     private long newestNs;
     /** The store's revision at {@link #askedNs}; 0 once the copy has reached it. */
     private long askedRevision;
@@ -87,7 +87,7 @@ final class Freshness implements AutoCloseable
         Outcomes.then(store.status(), (status, thrown) -> onStatus(nowNs, status));
     }
 
-    /** The status is null if the request failed. */
+    /** Handles the response to a poll. The status is null if the request failed. */
     private void onStatus(final long nowNs, final StoreStatus status)
     {
         synchronized (this)

@@ -13,29 +13,29 @@ import java.util.function.Supplier;
  */
 public final class HeldLock implements AutoCloseable
 {
-    private final LockWaiter turn;
+    private final LockWaiter waiter;
 
-    HeldLock(final LockWaiter turn)
+    HeldLock(final LockWaiter waiter)
     {
-        this.turn = turn;
+        this.waiter = waiter;
     }
 
     /** A number, at least 1, that is higher than the token of every earlier holder of this lock. */
     public long fencingToken()
     {
-        return turn.token();
+        return waiter.token();
     }
 
     /** Whether this process still holds the lock. Once false, it stays false. */
     public boolean isHeld()
     {
-        return turn.isHeld();
+        return waiter.isHeld();
     }
 
     /** Completes as soon as the lock is lost or released. Callbacks must not block. */
     public CompletableFuture<Void> lost()
     {
-        return turn.over();
+        return waiter.over();
     }
 
     /**
@@ -45,13 +45,13 @@ public final class HeldLock implements AutoCloseable
      */
     public CompletableFuture<Void> release()
     {
-        return turn.leave();
+        return waiter.leave();
     }
 
     /** As {@link #release()}, but passes the lock on only after the future from {@code afterRelease} completes. */
     CompletableFuture<Void> release(final Supplier<? extends CompletableFuture<?>> afterRelease)
     {
-        return turn.leave(afterRelease);
+        return waiter.leave(afterRelease);
     }
 
     /** As {@link #release}, but waits for it to complete. */

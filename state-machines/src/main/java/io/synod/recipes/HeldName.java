@@ -10,13 +10,13 @@ public final class HeldName implements AutoCloseable
 {
     private final String name;
     private final String key;
-    private final LeasedKey own;
+    private final LeasedKey leasedKey;
 
-    HeldName(final String name, final String key, final LeasedKey own)
+    HeldName(final String name, final String key, final LeasedKey leasedKey)
     {
         this.name = name;
         this.key = key;
-        this.own = own;
+        this.leasedKey = leasedKey;
     }
 
     public String name()
@@ -27,7 +27,7 @@ public final class HeldName implements AutoCloseable
     /** Whether the name is certain to still belong to this process. Once false, it stays false. */
     public boolean isHeld()
     {
-        return own.isHeld();
+        return leasedKey.isHeld();
     }
 
     /**
@@ -36,7 +36,7 @@ public final class HeldName implements AutoCloseable
      */
     public CompletableFuture<Void> lost()
     {
-        return own.over;
+        return leasedKey.over;
     }
 
     /**
@@ -46,7 +46,7 @@ public final class HeldName implements AutoCloseable
      */
     public CompletableFuture<Void> release()
     {
-        return own.release(Op.delete(key)).thenAccept(wasThere ->
+        return leasedKey.release(Op.delete(key)).thenAccept(wasThere ->
         {
             // If the name was already lost, others can take it too.
         });

@@ -34,7 +34,7 @@ public final class LeaderElection extends StoreUser
     /**
      * Returns the election with the given name.
      *
-     * @param store holds the election, in the keys {@code elections/NAME//...}.
+     * @param store contains the election, in the keys {@code elections/NAME//...}.
      */
     public static LeaderElection of(final Store store, final String name)
     {
@@ -42,7 +42,7 @@ public final class LeaderElection extends StoreUser
     }
 
     /**
-     * Stands for election, and again after each lost leadership, until the candidate is closed.
+     * Joins the election, and rejoins after each lost leadership, until the candidate is closed.
      *
      * @param candidate what {@link #leader} returns while this process leads, such as its address.
      * @return the candidate; close it to leave the election.
@@ -51,10 +51,10 @@ public final class LeaderElection extends StoreUser
     {
         Objects.requireNonNull(candidate, "candidate must not be null");
         Objects.requireNonNull(listener, "listener must not be null");
-        final Candidate taker =
+        final Candidate participant =
             new Candidate(store, new Acquirable(store, prefix, "leader", candidate), listener);
-        taker.run();
-        return taker;
+        participant.run();
+        return participant;
     }
 
     /**

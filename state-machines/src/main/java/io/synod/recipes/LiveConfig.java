@@ -38,7 +38,7 @@ import io.synod.support.Uncaught;
  */
 public final class LiveConfig extends StoreUser implements AutoCloseable
 {
-    /** Three polling intervals. */
+    /** The greatest age at which the values count as up to date: three polling intervals. */
     private static final Duration CONNECTED = Duration.ofMillis(3 * Freshness.CHECK_MS);
     /** How often the file's modification time is updated while nothing changes. */
     private static final Duration FILE_INTERVAL = Duration.ofMinutes(1);
@@ -47,13 +47,13 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     private final ConfigFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
-    /** Guarded by its own monitor, which is held while the listeners are called. */
+    /** The listeners. This list's monitor guards it, and is held while they are called. */
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
     /** The values for listeners and the file; null until they are known. Replaced, never modified. */
     private volatile Map<String, String> texts;
     /** The values for reads, which include this process's own changes immediately. */
-    private final ConfigView own = new ConfigView();
-    /** Guarded by the file, like the next field. */
+    private final ConfigView view = new ConfigView();
+    /** When the file was last written or touched. Guarded by {@link #file}, like the next field. */
     private long savedNs;
     private boolean isSaved = true;
 
@@ -63,13 +63,13 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         this.file = file;
         savedNs = store.clock().nanoTime() - FILE_INTERVAL.toNanos();
         keys = new LiveKeys(store, KeyRange.prefix(prefix), this::onChanges, listeners);
-        freshness = new Freshness(store, keys, file != null && file.exists() ? load() : Duration.ZERO, this::keepFile);
+        freshness = new Freshness(store, keys, file != null && file.exists() ? load() : Duration.ZERO, this::touchFile);
     }
 
     /**
      * Returns the configuration with the given name.
      *
-     * @param store holds the configuration, in the keys {@code config/NAME//...}.
+     * @param store contains the configuration, in the keys {@code config/NAME//...}.
      * @return the configuration; close it after use.
      */
     public static LiveConfig of(final Store store, final String name)
@@ -101,7 +101,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         try
         {
             final Map<String, String> read = Collections.unmodifiableMap(file.read());
-            own.onReceived(read, 0);
+            view.onReceived(read, 0);
             texts = read;
             return file.age();
         }
@@ -122,7 +122,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         final Map<String, String> next = new TreeMap<>();
         keys.all().forEach((key, value) -> next.put(key.substring(prefix.length()), value.text()));
         final boolean isNew = !next.equals(texts);
-        own.onReceived(next, keys.copiedRevision());
+        view.onReceived(next, keys.copiedRevision());
         texts = Collections.unmodifiableMap(next);
         if (isNew)
         {
@@ -161,7 +161,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /** Updates the file's modification time, to record that its texts are still current. */
-    private void keepFile()
+    private void touchFile()
     {
         if (file == null || keys.readRevision() == 0)
         {
@@ -198,8 +198,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
      */
     public Optional<String> get(final String key)
     {
-        final String mine = own.all().get(Objects.requireNonNull(key, "key must not be null"));
-        return Optional.ofNullable(mine == null ? all().get(key) : mine);
+        final String text = view.all().get(Objects.requireNonNull(key, "key must not be null"));
+        return Optional.ofNullable(text == null ? all().get(key) : text);
     }
 
     /**
@@ -215,7 +215,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
                 prefix + " is not available yet: the cluster has not responded, and " +
                 "there is no local copy. Call awaitConnected first");
         }
-        return own.all();
+        return view.all();
     }
 
     /**
@@ -245,7 +245,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     {
         Objects.requireNonNull(key, "key must not be null");
         Objects.requireNonNull(text, "text must not be null");
-        own.onChanged(key, text, Outcomes.await(store.put(prefix + key, Outcomes.bytes(text))));
+        view.onChanged(key, text, Outcomes.await(store.put(prefix + key, Outcomes.bytes(text))));
     }
 
     /**
@@ -256,7 +256,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     public void remove(final String key) throws InterruptedException
     {
         Objects.requireNonNull(key, "key must not be null");
-        own.onChanged(key, null, Outcomes.await(store.commit(Txn.of(Op.delete(prefix + key)))).revision());
+        view.onChanged(key, null, Outcomes.await(store.commit(Txn.of(Op.delete(prefix + key)))).revision());
     }
 
     /**

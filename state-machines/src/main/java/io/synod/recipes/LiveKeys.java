@@ -56,7 +56,10 @@ public final class LiveKeys implements AutoCloseable
     private Watch watch;
     private boolean isClosed;
 
-    /** Does nothing before {@link #start}. The monitor of {@code calls} is held while the listener is called. */
+    /**
+     * Creates a copy that does nothing before {@link #start}. The monitor of {@code calls} is held while the listener
+     * is called.
+     */
     LiveKeys(final Store store, final KeyRange range, final WatchListener listener, final Object calls)
     {
         this.store = store;
@@ -91,7 +94,10 @@ public final class LiveKeys implements AutoCloseable
         start(false);
     }
 
-    /** After a restore, the main log fails one read and then uses the new cluster. A named log fails every read. */
+    /**
+     * Reads all keys, and then watches them. After a restore from a backup, the cluster's main log fails one read and
+     * then uses the new cluster, whereas a named log fails every read.
+     */
     private void start(final boolean wasReplaced)
     {
         final long askedNs = store.clock().nanoTime();
@@ -223,7 +229,7 @@ public final class LiveKeys implements AutoCloseable
         catch (final Throwable ex)
         {
             Uncaught.report(ex);
-            if (hearsOfTheEnd())
+            if (overridesOnEnd())
             {
                 // The listener gets onEnd, and can start again.
                 end(ex);
@@ -232,7 +238,7 @@ public final class LiveKeys implements AutoCloseable
     }
 
     /** Whether the listener overrides {@code onEnd}. If not, the copy must continue, or it would go stale unnoticed. */
-    private boolean hearsOfTheEnd()
+    private boolean overridesOnEnd()
     {
         try
         {
@@ -258,7 +264,7 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** Returns false if it was already stopped. */
+    /** Stops the watch. Returns false if this copy was already closed. */
     private boolean stop()
     {
         final Watch last;

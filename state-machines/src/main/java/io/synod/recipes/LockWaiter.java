@@ -4,7 +4,7 @@ package io.synod.recipes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The waiter behind a {@link HeldLock}. */
+/** A place in the queue for a lock, which implements a {@link HeldLock} once the lock is granted. */
 interface LockWaiter
 {
     /** The fencing token, which is higher than every earlier holder's. */
@@ -17,10 +17,11 @@ interface LockWaiter
     CompletableFuture<Void> over();
 
     /**
-     * Passes the lock to the next waiter after notifying the application: {@code told} is called once {@link #over} has
-     * completed, and its future is awaited. Completes when the cluster has the release, or the lease is lost.
+     * Passes the lock to the next waiter after notifying the application: {@code afterRelease} is called once {@link
+     * #over} has completed, and its future is awaited. Completes when the cluster has the release, or the lease is
+     * lost.
      */
-    CompletableFuture<Void> leave(Supplier<? extends CompletableFuture<?>> told);
+    CompletableFuture<Void> leave(Supplier<? extends CompletableFuture<?>> afterRelease);
 
     /** Releases the lock, or stops waiting for it, without waiting for a notification. */
     default CompletableFuture<Void> leave()

@@ -83,7 +83,7 @@ final class Outcomes
     }
 
     /** Marks a future whose result is not needed, and which may fail. */
-    static void letRun(final CompletionStage<?> stage)
+    static void ignore(final CompletionStage<?> stage)
     {
         // The stage is already running.
     }
@@ -161,7 +161,7 @@ final class Outcomes
         }
     }
 
-    /** Rethrows an {@link InterruptedException} if this thread was interrupted while it sent the request. */
+    /** Converts a failure to an unchecked exception, but rethrows this thread's interrupt while it sent the request. */
     private static RuntimeException unchecked(final Throwable cause) throws InterruptedException
     {
         if (cause instanceof InterruptedException interrupted && Thread.interrupted())

@@ -31,7 +31,7 @@ import io.synod.support.Causes;
  */
 final class QueueElements extends StoreUser
 {
-    /** How many free elements one transaction tries, in case other consumers are faster. Equals the nesting limit. */
+    /** How many free elements one transaction tries, in case other consumers are faster: the limit for nested ones. */
     private static final int MAX_TRIED = 8;
 
     /** The result of one attempt to get an element: empty if none was free at the revision. */
@@ -69,8 +69,8 @@ final class QueueElements extends StoreUser
     }
 
     /**
-     * Puts an element back where it was. Retries only after a certain failure: otherwise another consumer may have
-     * taken the element since.
+     * Puts an element back where it was. Retries only if the put is known to have failed: otherwise another consumer
+     * may have taken the element since.
      */
     void putBack(final KeyValue element)
     {

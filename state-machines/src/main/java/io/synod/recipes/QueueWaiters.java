@@ -45,7 +45,7 @@ final class QueueWaiters implements WatchListener
         {
             if (wanted.isDone())
             {
-                // It was cancelled just as it was woken, so wake the next caller.
+                // This caller was cancelled just as it was woken, so wake the next caller.
                 wake(1);
                 return;
             }
@@ -67,7 +67,7 @@ final class QueueWaiters implements WatchListener
 
     private final Store store;
     private final QueueElements elements;
-    /** In arrival order. Guarded by this object, like the fields below. */
+    /** The waiting callers, in arrival order. Guarded by this object, like the fields below. */
     private final Set<Taker<?>> waiting = new LinkedHashSet<>();
     /** Null while there are no waiters. */
     private Watch watch;
@@ -98,9 +98,9 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * Waits for an element, blocking up to a timeout. A reply in flight is still awaited then, because it may carry an
-     * element that would have to be given back. {@code onNoAnswer} supplies the result if no reply comes within a
-     * second.
+     * Waits for an element, blocking up to a timeout. A reply that is in flight at the timeout is still awaited,
+     * because it may carry an element that would have to be given back. {@code onNoAnswer} supplies the result if no
+     * reply comes within a second.
      */
     <T> Optional<T> next(
         final Supplier<CompletableFuture<Attempt<T>>> attempt,
@@ -178,17 +178,17 @@ final class QueueWaiters implements WatchListener
 
     private void follow(final long fromRevision)
     {
-        final Watch begun;
+        final Watch started;
         synchronized (this)
         {
             if (watch != null)
             {
                 return;
             }
-            begun = store.watch(elements.range(), fromRevision, this);
-            watch = begun;
+            started = store.watch(elements.range(), fromRevision, this);
+            watch = started;
         }
-        Outcomes.then(begun.end(), (nothing, thrown) -> onEnd(begun, thrown));
+        Outcomes.then(started.end(), (nothing, thrown) -> onEnd(started, thrown));
     }
 
     private void forget(final Taker<?> taker)

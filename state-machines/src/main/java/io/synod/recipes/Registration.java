@@ -18,7 +18,7 @@ public final class Registration implements AutoCloseable
     private final String key;
     private final CompletableFuture<Registration> registered = new CompletableFuture<>();
     /** The most recently put key. Guarded by this object, like the next field. */
-    private LeasedKey own;
+    private LeasedKey leasedKey;
     private boolean isClosed;
 
     Registration(final Store store, final String key)
@@ -30,7 +30,7 @@ public final class Registration implements AutoCloseable
     /** Registers the address. The future completes when others can see it; cancelling it unregisters. */
     CompletableFuture<Registration> begin()
     {
-        Outcomes.onFailure(registered, thrown -> Outcomes.letRun(unregister()));
+        Outcomes.onFailure(registered, thrown -> Outcomes.ignore(unregister()));
         register();
         return registered;
     }
@@ -59,12 +59,12 @@ public final class Registration implements AutoCloseable
         final boolean isUnwanted;
         synchronized (this)
         {
-            own = put;
+            leasedKey = put;
             isUnwanted = isClosed;
         }
         if (isUnwanted)
         {
-            Outcomes.letRun(put.release(Op.delete(key)));
+            Outcomes.ignore(put.release(Op.delete(key)));
             return;
         }
         // Another process may have registered the same address, and would delete the key when it leaves.
@@ -97,7 +97,7 @@ public final class Registration implements AutoCloseable
         synchronized (this)
         {
             isClosed = true;
-            last = own;
+            last = leasedKey;
         }
         return last == null ? CompletableFuture.completedFuture(null) : last.release(Op.delete(key)).thenAccept(done ->
         {

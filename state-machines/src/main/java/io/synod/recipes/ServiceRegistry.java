@@ -36,7 +36,7 @@ public final class ServiceRegistry extends StoreUser
     /**
      * Returns the registry of a service. Any thread may use it.
      *
-     * @param store   holds the registry, in the keys {@code services/NAME//...}.
+     * @param store   contains the registry, in the keys {@code services/NAME//...}.
      * @param service name of the service.
      */
     public static ServiceRegistry of(final Store store, final String service)
@@ -55,7 +55,7 @@ public final class ServiceRegistry extends StoreUser
      */
     public Registration register(final String address) throws InterruptedException
     {
-        return Outcomes.await(registerAsync(address), unwanted -> Outcomes.letRun(unwanted.unregister()));
+        return Outcomes.await(registerAsync(address), unwanted -> Outcomes.ignore(unwanted.unregister()));
     }
 
     /** As {@link #register}, without blocking. Completes when others can see the address. */

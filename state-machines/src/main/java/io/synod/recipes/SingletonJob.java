@@ -36,8 +36,8 @@ public final class SingletonJob implements AutoCloseable
          * Runs while this process leads. Called on a dedicated thread, which is interrupted when the leadership is
          * lost.
          * <p>
-         * If it returns, another process may run the job next. If it throws, this process stands for election again
-         * after a pause, which grows up to 10 seconds.
+         * If it returns, another process may run the job next. If it throws, this process rejoins the election after a
+         * pause, which grows up to 10 seconds.
          *
          * @param leadership reports whether this process still leads.
          * @throws Exception ends this leadership, and is printed.
@@ -45,7 +45,7 @@ public final class SingletonJob implements AutoCloseable
         void run(HeldLock leadership) throws Exception;
     }
 
-    private static final long PATIENCE_MS = 5000;
+    private static final long STOP_TIMEOUT_MS = 5000;
 
     private final AtomicReference<Thread> worker = new AtomicReference<>();
     private final String name;
@@ -53,7 +53,7 @@ public final class SingletonJob implements AutoCloseable
     private final Callers callers = new Callers();
     private Candidate candidate;
     /** Whether the job itself has called {@link #close}. */
-    private volatile boolean isLeft;
+    private volatile boolean isClosedByJob;
 
     private SingletonJob(final String name, final Job job)
     {
@@ -111,7 +111,7 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * Looks up which process runs a job. Programs outside the pool may call this too.
+     * Looks up which process runs a job. Processes outside the pool may call this too.
      *
      * @return the name that the process passed to {@link #start(Store, String, String, Job)}, by default the name of
      * the job; empty if the job is not running.
@@ -150,7 +150,7 @@ public final class SingletonJob implements AutoCloseable
         }
         finally
         {
-            Outcomes.letRun(leadership.release());
+            Outcomes.ignore(leadership.release());
         }
     }
 
@@ -160,11 +160,11 @@ public final class SingletonJob implements AutoCloseable
         final Thread thread = worker.getAndSet(null);
         if (thread != null)
         {
-            if (!isLeft)
+            if (!isClosedByJob)
             {
                 thread.interrupt();
             }
-            Daemon.join(thread, PATIENCE_MS);
+            Daemon.join(thread, STOP_TIMEOUT_MS);
         }
     }
 
@@ -177,8 +177,8 @@ public final class SingletonJob implements AutoCloseable
     {
         if (callers.isInside())
         {
-            isLeft = true;
-            Outcomes.letRun(candidate.leave());
+            isClosedByJob = true;
+            Outcomes.ignore(candidate.leave());
         }
         else
         {

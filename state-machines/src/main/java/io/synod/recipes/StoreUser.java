@@ -5,7 +5,7 @@ import java.util.Objects;
 
 import io.synod.store.Store;
 
-/** Works with the keys of a store that have a common prefix. */
+/** The base class of recipes whose keys in a store have a common prefix. */
 abstract class StoreUser
 {
     final Store store;

@@ -35,7 +35,7 @@ public final class UniqueNames extends StoreUser
     /**
      * Returns the names of one kind. Any thread may use them.
      *
-     * @param store holds the names, in the keys {@code names/KIND//...}.
+     * @param store contains the names, in the keys {@code names/KIND//...}.
      * @param kind  names are unique within their kind.
      */
     public static UniqueNames of(final Store store, final String kind)
@@ -122,7 +122,7 @@ public final class UniqueNames extends StoreUser
 
     private static void giveBack(final Optional<HeldName> unwanted)
     {
-        unwanted.ifPresent(mine -> Outcomes.letRun(mine.release()));
+        unwanted.ifPresent(mine -> Outcomes.ignore(mine.release()));
     }
 
     private CompletableFuture<Optional<HeldName>> hold(final String name, final String owner, final HeldLease lease)

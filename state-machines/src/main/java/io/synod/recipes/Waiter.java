@@ -34,14 +34,14 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     private final String value;
     private final UnaryOperator<List<KeyValue>> awaited;
     /** Completed when this waiter has the lock; fails if it will never have it. */
-    final CompletableFuture<Waiter> turn = new CompletableFuture<>();
+    final CompletableFuture<Waiter> granted = new CompletableFuture<>();
     private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private final Runnable onLost = this::onLost;
     /** If false, this waiter leaves immediately when it would have to wait. */
-    private final boolean isPatient;
+    private final boolean mayWait;
     // The fields below are guarded by this object. Futures are completed outside the lock: callbacks may block.
-    private KeyValue mine;
+    private KeyValue ownKey;
     private Watch watch;
     /** Whether the deletion of any watched key grants the lock. If so, this waiter's own key is watched too. */
     private boolean isNext;
@@ -57,13 +57,13 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         final HeldLease lease,
         final String value,
         final UnaryOperator<List<KeyValue>> awaited,
-        final boolean isPatient)
+        final boolean mayWait)
     {
         super(store, prefix);
         this.lease = lease;
         this.value = value;
         this.awaited = awaited;
-        this.isPatient = isPatient;
+        this.mayWait = mayWait;
         lease.addListener(onLost);
     }
 
@@ -77,7 +77,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     @Override
     public synchronized long token()
     {
-        return mine.created();
+        return ownKey.created();
     }
 
     /** Whether the application has released the lock or stopped waiting. */
@@ -89,7 +89,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     @Override
     public boolean isHeld()
     {
-        return turn.isDone() && !over.isDone() && lease.isHeld();
+        return granted.isDone() && !over.isDone() && lease.isHeld();
     }
 
     void join()
@@ -101,7 +101,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
 
     private void onJoined(final TxnResult result)
     {
-        take(result.results().get(0).key().orElseThrow(), result.results().get(1).keys(), result.revision());
+        onQueueRead(result.results().get(0).key().orElseThrow(), result.results().get(1).keys(), result.revision());
     }
 
     private void onJoinFailed(final Throwable why)
@@ -109,7 +109,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         if (why instanceof UnknownOutcomeException ||
             why instanceof StoreException refused && refused.refusal() == Refusal.ANSWER_TOO_LONG)
         {
-            look();
+            readQueue();
         }
         else
         {
@@ -117,8 +117,8 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
     }
 
-    /** Finds out whether this waiter has its key, and who is ahead. */
-    private void look()
+    /** Finds out whether this waiter's key exists, and which keys are ahead of it. */
+    private void readQueue()
     {
         Outcomes.then(store.read(Op.list(throughMine()), Consistency.LINEARIZABLE), found ->
         {
@@ -130,15 +130,15 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
             }
             else
             {
-                take(key, found.keys(), found.revision());
+                onQueueRead(key, found.keys(), found.revision());
             }
-        }, thrown -> again(this::look, thrown));
+        }, thrown -> retry(this::readQueue, thrown));
     }
 
-    /** No key can be inserted before this waiter's: keys sort in the order in which they were put. */
+    /** The keys up to this waiter's. No key can be inserted among them, because keys sort in creation order. */
     private synchronized KeyRange throughMine()
     {
-        return mine == null ? KeyRange.prefix(prefix) : through(prefix, mine.key());
+        return ownKey == null ? KeyRange.prefix(prefix) : through(prefix, ownKey.key());
     }
 
     private static KeyRange through(final String first, final String last)
@@ -151,7 +151,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         final boolean isNeverSeen;
         synchronized (this)
         {
-            isNeverSeen = mine == null && !isLeaving;
+            isNeverSeen = ownKey == null && !isLeaving;
         }
         if (isNeverSeen && lease.isHeld())
         {
@@ -164,7 +164,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
     }
 
-    private void again(final Runnable task, final Throwable why)
+    private void retry(final Runnable task, final Throwable why)
     {
         if (lease.isHeld())
         {
@@ -176,16 +176,16 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
     }
 
-    private void take(final KeyValue key, final List<KeyValue> all, final long revision)
+    private void onQueueRead(final KeyValue key, final List<KeyValue> all, final long revision)
     {
         final List<KeyValue> ahead = all.stream().filter(other -> other.created() < key.created()).toList();
         final List<KeyValue> before = awaited.apply(ahead);
         final boolean isUnwanted;
         synchronized (this)
         {
-            mine = key;
+            ownKey = key;
             isUnwanted = isLeaving;
-            if (!isUnwanted && !before.isEmpty() && isPatient)
+            if (!isUnwanted && !before.isEmpty() && mayWait)
             {
                 isNext = before.size() == ahead.size();
                 final String last = isNext ? key.key() : before.get(before.size() - 1).key();
@@ -200,9 +200,9 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         {
             begin();
         }
-        else if (!isPatient)
+        else if (!mayWait)
         {
-            Outcomes.letRun(leave());
+            Outcomes.ignore(leave());
         }
     }
 
@@ -211,7 +211,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     {
         if (lease.isHeld())
         {
-            turn.complete(this);
+            granted.complete(this);
         }
         else
         {
@@ -231,7 +231,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         synchronized (this)
         {
             watch.close();
-            isFirst = isNext && !gone.contains(mine.key());
+            isFirst = isNext && !gone.contains(ownKey.key());
         }
         if (isFirst)
         {
@@ -239,7 +239,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
         else
         {
-            look();
+            readQueue();
         }
     }
 
@@ -247,9 +247,9 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     @Override
     public void onEnd(final Throwable why)
     {
-        if (!turn.isDone())
+        if (!granted.isDone())
         {
-            look();
+            readQueue();
         }
     }
 
@@ -261,7 +261,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
 
     private void end(final Throwable why)
     {
-        turn.completeExceptionally(why);
+        granted.completeExceptionally(why);
         over.complete(null);
         onLeft();
     }
@@ -275,7 +275,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     @Override
     public CompletableFuture<Void> leave(final Supplier<? extends CompletableFuture<?>> afterRelease)
     {
-        final boolean isInLine;
+        final boolean isQueued;
         synchronized (this)
         {
             if (isLeaving)
@@ -283,16 +283,16 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
                 return left;
             }
             isLeaving = true;
-            isInLine = mine != null;
+            isQueued = ownKey != null;
             CloseHelper.close(watch);
         }
         over.complete(null);
-        turn.completeExceptionally(new LostLockException("the lock was released before it was granted"));
-        if (isInLine && lease.isHeld())
+        granted.completeExceptionally(new LostLockException("the lock was released before it was granted"));
+        if (isQueued && lease.isHeld())
         {
             Outcomes.then(afterRelease.get(), (nothing, thrown) -> delete());
         }
-        else if (isInLine)
+        else if (isQueued)
         {
             // The key expires with the lease. A send could block, and delay notifying the lease's other users.
             onLeft();
@@ -301,17 +301,17 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     }
 
     /**
-     * No other waiter uses this key, so deleting it twice is harmless. Anyone who asks for the lock once the command is
-     * in the log is ordered after it.
+     * Deletes this waiter's key. No other waiter uses the key, so deleting it twice is harmless. The result is not
+     * awaited: once the command is in the log, every later request for the lock is ordered after it.
      */
     private void delete()
     {
         final String key;
         synchronized (this)
         {
-            key = mine.key();
+            key = ownKey.key();
         }
         Outcomes.then(store.commitWithoutResult(Txn.of(Op.delete(key))),
-            nothing -> onLeft(), thrown -> again(this::delete, thrown));
+            nothing -> onLeft(), thrown -> retry(this::delete, thrown));
     }
 }

@@ -29,7 +29,10 @@ public final class WorkAllocation implements AutoCloseable
     private final String worker;
     private final WorkListener listener;
     private final Callers callers = new Callers();
-    /** Null for a partition that goes to another worker. Guarded by this object, like the fields below. */
+    /**
+     * For each partition, this worker's candidate; null if another worker should own the partition. Guarded by this
+     * object, like the fields below.
+     */
     private final List<Candidate> candidates;
     /** For each partition, completes when the listener has been notified that this worker no longer owns it. */
     private final List<CompletableFuture<Void>> left;
@@ -52,7 +55,7 @@ public final class WorkAllocation implements AutoCloseable
     /**
      * Joins the workers, and gets a share of the partitions.
      *
-     * @param store      holds the allocation, in the keys {@code services/work/NAME//...} and {@code work/NAME/...}.
+     * @param store      contains the allocation, in the keys {@code services/work/NAME//...} and {@code work/NAME/...}.
      * @param partitions number of partitions, the same for all workers. They are numbered from 0.
      * @param worker     a name that no other worker has, such as a host name. If two have the same name, they get one
      *                   share between them, and the second waits until the first leaves.
@@ -74,24 +77,24 @@ public final class WorkAllocation implements AutoCloseable
         final WorkAllocation joined = new WorkAllocation(store, name, partitions, worker, listener);
         final ServiceRegistry registry = ServiceRegistry.of(store, "work/" + name);
         joined.registration = registry.register(worker);
-        joined.others = registry.listen(joined::onCome, joined::onGo);
+        joined.others = registry.listen(joined::onWorkerJoined, joined::onWorkerLeft);
         return joined;
     }
 
-    private synchronized void onCome(final String other)
+    private synchronized void onWorkerJoined(final String other)
     {
         workers.add(other);
-        share();
+        rebalance();
     }
 
-    private synchronized void onGo(final String other)
+    private synchronized void onWorkerLeft(final String other)
     {
         workers.remove(other);
-        share();
+        rebalance();
     }
 
     /** Waits for each partition that this worker should have, and gives up the others. */
-    private void share()
+    private void rebalance()
     {
         if (isClosed)
         {
@@ -100,15 +103,15 @@ public final class WorkAllocation implements AutoCloseable
         final List<String> owners = ownersOf(candidates.size(), workers);
         for (int partition = 0; partition < candidates.size(); partition++)
         {
-            final Candidate mine = candidates.get(partition);
+            final Candidate candidate = candidates.get(partition);
             final boolean isWanted = !owners.isEmpty() && owners.get(partition).equals(worker);
-            if (isWanted && mine == null)
+            if (isWanted && candidate == null)
             {
                 candidates.set(partition, begin(partition));
             }
-            else if (!isWanted && mine != null)
+            else if (!isWanted && candidate != null)
             {
-                final CompletableFuture<Void> leaving = mine.leaveInOrder();
+                final CompletableFuture<Void> leaving = candidate.leaveInOrder();
                 left.set(partition, left.get(partition).thenCompose(nothing -> leaving));
                 candidates.set(partition, null);
             }
@@ -181,7 +184,8 @@ public final class WorkAllocation implements AutoCloseable
         synchronized (this)
         {
             isClosed = true;
-            candidates.stream().filter(mine -> mine != null).forEach(mine -> leaving.add(mine.leave()));
+            candidates.stream().filter(candidate -> candidate != null).forEach(candidate ->
+                leaving.add(candidate.leave()));
         }
         others.close();
         leaving.add(registration.unregister());

@@ -91,7 +91,7 @@ final class ClientRules
             confined;
     }
 
-    /** Only named logs have folders, and every release with named logs knows the owners of leases. */
+    /** Authorizes a request for a store with folders. Only named logs have those, so all members know lease owners. */
     private DirectBuffer inFolders(
         final Caller caller,
         final DirectBuffer request,
@@ -112,8 +112,8 @@ final class ClientRules
     }
 
     /**
-     * Whether the bytes cannot be, in any release, a command for the store or for another hosted state machine (whose
-     * name is padded with zeros). Such bytes must stay unchanged, because an append cannot report a rejection.
+     * Whether the bytes cannot be, in any release, a command for the store or for another state machine on the log
+     * (whose name is padded with zeros). Such bytes must stay unchanged, because an append cannot report a rejection.
      */
     private static boolean isForSubscribers(final DirectBuffer request, final int offset, final int length)
     {
@@ -158,7 +158,7 @@ final class ClientRules
         }
     }
 
-    /** Deleting one key is a plain write, although its result says whether the key existed. */
+    /** Deleting one key is a plain write, although its result shows whether the key existed. */
     private static String revealedBy(final Op step)
     {
         if (step instanceof Txn txn)

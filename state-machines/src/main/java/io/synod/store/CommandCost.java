@@ -14,11 +14,11 @@ final class CommandCost
     static boolean isShort(final MessageReader in)
     {
         final int kind = Request.readInnerKind(in);
-        return kind == Request.GRANT || kind == Request.RENEW || kind == Request.NO_ROOM || kind == Request.LIMIT ||
+        return kind == Request.GRANT || kind == Request.RENEW || kind == Request.NO_SPACE || kind == Request.LIMIT ||
             kind == Op.TXN && count(Txn.read(in, 1)) <= MAX_STEPS;
     }
 
-    /** Counts the steps and conditions of both branches. Any that may be slow puts the count over the limit. */
+    /** Counts the steps and conditions of both branches. One that may be slow puts the count over the limit. */
     private static int count(final Txn txn)
     {
         int count = 0;

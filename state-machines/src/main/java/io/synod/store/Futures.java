@@ -9,6 +9,7 @@ import java.util.function.Function;
 
 import io.synod.support.Causes;
 
+/** Helpers for the futures of a store's requests. */
 final class Futures
 {
     private Futures()

@@ -21,8 +21,11 @@ import io.synod.support.Uncaught;
  */
 public final class HeldLease implements AutoCloseable
 {
-    /** The remaining third is a margin for clock drift, and for a new leader whose clock is ahead of the old one's. */
-    private static final double SURE = 2.0 / 3;
+    /**
+     * The fraction of the time to live for which a lease is certain to be held. The rest is a margin for clock drift,
+     * and for a new leader whose clock is ahead of the old one's.
+     */
+    private static final double CERTAIN_FRACTION = 2.0 / 3;
 
     private final LeaseKeeper keeper;
     private final long id;
@@ -38,12 +41,12 @@ public final class HeldLease implements AutoCloseable
         this.keeper = keeper;
         this.id = id;
         this.ttlNs = ttlNs;
-        heldUntilNs = askedNs + sureNs();
+        heldUntilNs = askedNs + certainNs();
     }
 
-    private long sureNs()
+    private long certainNs()
     {
-        return (long)(ttlNs * SURE);
+        return (long)(ttlNs * CERTAIN_FRACTION);
     }
 
     /** The id of the lease in the store, at least 1: {@link KeyValue#lease}. */
@@ -99,7 +102,7 @@ public final class HeldLease implements AutoCloseable
     {
         if (!isOver())
         {
-            heldUntilNs = askedNs + sureNs();
+            heldUntilNs = askedNs + certainNs();
         }
     }
 

@@ -26,9 +26,9 @@ public record KeyFolders(List<String> folders, BiFunction<Caller, String, String
     }
 
     /**
-     * A tenant has only one prefix, which also entitles it to the leases without a known owner. So a client with
-     * several prefixes gets the whole first folder only when no such lease is left. Until then, the leases under its
-     * other prefixes end by expiring.
+     * Returns the {@link Tenant} for a client. A tenant has only one prefix, which also entitles it to the leases
+     * without a known owner. So a client with several prefixes gets the whole first folder only when no such lease is
+     * left. Until then, the client cannot end the leases under its other prefixes, and they must expire.
      */
     Tenant tenantOf(final Caller caller, final boolean areAllOwnersKnown)
     {

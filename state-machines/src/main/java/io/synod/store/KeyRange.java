@@ -60,11 +60,11 @@ public final class KeyRange
     {
         Objects.requireNonNull(prefix, "prefix must not be null");
         final byte[] from = prefix.getBytes(StandardCharsets.UTF_8);
-        return new KeyRange(from, behind(from));
+        return new KeyRange(from, limitOf(from));
     }
 
     /** The first key after all that have the prefix; null if there is none. */
-    private static byte[] behind(final byte[] prefix)
+    private static byte[] limitOf(final byte[] prefix)
     {
         for (int length = prefix.length; length > 0; length--)
         {

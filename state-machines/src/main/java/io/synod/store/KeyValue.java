@@ -13,7 +13,7 @@ import io.synod.support.FieldWriter;
 public final class KeyValue
 {
     /** Length marker for a value that exceeds one response and is fetched separately. Earlier releases reject it. */
-    private static final int ELSEWHERE = -2;
+    private static final int FETCH_SEPARATELY = -2;
 
     private final byte[] key;
     /** A long value is appended in parts, but is complete before the application sees this object. */
@@ -113,7 +113,7 @@ public final class KeyValue
         out.writeBytes(version.key());
         if (hasValue && isLong(version))
         {
-            out.writeInt(ELSEWHERE);
+            out.writeInt(FETCH_SEPARATELY);
         }
         else
         {
@@ -128,11 +128,11 @@ public final class KeyValue
     static KeyValue read(final MessageReader in)
     {
         final byte[] key = in.readBytes();
-        final boolean isElsewhere = in.skipInt(ELSEWHERE);
-        final byte[] value = isElsewhere ? null : in.readBytesOrNull();
+        final boolean isSeparate = in.skipInt(FETCH_SEPARATELY);
+        final byte[] value = isSeparate ? null : in.readBytesOrNull();
         final KeyValue found = new KeyValue(key, value == null ? new byte[0] : value, in.readLong(), in.readLong(),
             in.readLong(), in.readLong());
-        if (isElsewhere)
+        if (isSeparate)
         {
             in.longValues.add(found);
         }

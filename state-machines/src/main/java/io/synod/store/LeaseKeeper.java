@@ -35,12 +35,12 @@ final class LeaseKeeper
     private final Map<Long, CompletableFuture<?>> revoking = new ConcurrentHashMap<>();
     private ScheduledFuture<?> timer;
     private boolean isClosed;
-    /** This field and the next one are guarded by {@code this}. */
+    /** The lease that recipes share. This field and the next one are guarded by {@code this}. */
     private CompletableFuture<HeldLease> shared;
     /** Callers waiting for the shared lease, in arrival order. */
     private Queue<CompletableFuture<HeldLease>> waiting = new ArrayDeque<>();
     /** The thread that is completing the waiters' futures. Their callbacks may request the lease again. */
-    private Thread giver;
+    private Thread completingThread;
     private Duration sharedTtl = Duration.ofSeconds(10);
     private boolean isRenewing;
 
@@ -76,17 +76,20 @@ final class LeaseKeeper
         return ttl;
     }
 
-    /** Gives each caller its own future, completed in arrival order. A single future runs callbacks in reverse. */
+    /**
+     * Returns the shared lease. Each caller gets a separate future, and these complete in arrival order, because a
+     * single future would run its callbacks in reverse.
+     */
     CompletableFuture<HeldLease> shared()
     {
         final CompletableFuture<HeldLease> granted = new CompletableFuture<>();
-        final CompletableFuture<HeldLease> begun;
-        final Queue<CompletableFuture<HeldLease>> line;
+        final CompletableFuture<HeldLease> requested;
+        final Queue<CompletableFuture<HeldLease>> waiters;
         synchronized (this)
         {
             final boolean isOver =
                 shared == null || shared.isCompletedExceptionally() || shared.isDone() && !shared.join().isHeld();
-            if (!isOver && shared.isDone() && (waiting.isEmpty() || giver == Thread.currentThread()))
+            if (!isOver && shared.isDone() && (waiting.isEmpty() || completingThread == Thread.currentThread()))
             {
                 return shared;
             }
@@ -95,20 +98,20 @@ final class LeaseKeeper
                 shared = begin(sharedTtl);
                 waiting = new ArrayDeque<>();
             }
-            begun = isOver ? shared : null;
-            line = waiting;
-            line.add(granted);
+            requested = isOver ? shared : null;
+            waiters = waiting;
+            waiters.add(granted);
         }
-        if (begun != null)
+        if (requested != null)
         {
-            Futures.then(begun, Runnable::run, (lease, ex) -> handOut(line, lease, ex));
+            Futures.then(requested, Runnable::run, (lease, ex) -> handOut(waiters, lease, ex));
         }
         return granted;
     }
 
-    private void handOut(final Queue<CompletableFuture<HeldLease>> line, final HeldLease lease, final Throwable ex)
+    private void handOut(final Queue<CompletableFuture<HeldLease>> waiters, final HeldLease lease, final Throwable ex)
     {
-        for (CompletableFuture<HeldLease> next = first(line); next != null; next = first(line))
+        for (CompletableFuture<HeldLease> next = first(waiters); next != null; next = first(waiters))
         {
             if (ex == null)
             {
@@ -121,36 +124,36 @@ final class LeaseKeeper
             synchronized (this)
             {
                 // Remove it only now, so that later callers cannot overtake a waiter whose callbacks still run.
-                line.remove();
+                waiters.remove();
             }
         }
     }
 
-    private synchronized CompletableFuture<HeldLease> first(final Queue<CompletableFuture<HeldLease>> line)
+    private synchronized CompletableFuture<HeldLease> first(final Queue<CompletableFuture<HeldLease>> waiters)
     {
-        giver = line.isEmpty() ? null : Thread.currentThread();
-        return line.peek();
+        completingThread = waiters.isEmpty() ? null : Thread.currentThread();
+        return waiters.peek();
     }
 
     CompletableFuture<HeldLease> begin(final Duration ttl)
     {
         checked(ttl);
         final long askedNs = nowNs();
-        final CompletableFuture<HeldLease> begun = new CompletableFuture<>();
+        final CompletableFuture<HeldLease> requested = new CompletableFuture<>();
         Futures.then(log.submit(Request.grant(0, ttl.toNanos()), (revision, in) -> in.readLong())
             .thenApplyAsync(id -> add(new HeldLease(this, id, ttl.toNanos(), askedNs), askedNs), threads.executor()),
-            Runnable::run, (lease, ex) -> onBegun(begun, lease, ex));
-        return begun;
+            Runnable::run, (lease, ex) -> onGranted(requested, lease, ex));
+        return requested;
     }
 
-    private static void onBegun(
-        final CompletableFuture<HeldLease> begun, final HeldLease lease, final Throwable ex)
+    private static void onGranted(
+        final CompletableFuture<HeldLease> requested, final HeldLease lease, final Throwable ex)
     {
         if (ex != null)
         {
-            begun.completeExceptionally(ex);
+            requested.completeExceptionally(ex);
         }
-        else if (!begun.complete(lease))
+        else if (!requested.complete(lease))
         {
             // The caller no longer waits for the lease, and would never close it.
             lease.close();
@@ -221,14 +224,14 @@ final class LeaseKeeper
         return in.readList(Long.BYTES, item -> item.readLong() != 0);
     }
 
-    /** If the renewal failed, it is retried for as long as the leases are held. */
+    /** Handles the response to a renewal. If it failed, it is retried for as long as the leases are held. */
     private void onRenewed(
         final List<HeldLease> renewed, final long askedNs, final List<Boolean> alive, final Throwable ex)
     {
         isRenewing = false;
         if (Causes.hasReason(ex, Reason.NO_SUCH_LOG) || Causes.hasReason(ex, Reason.CLUSTER_REPLACED))
         {
-            // A drop or a restore has ended them already.
+            // The log was dropped or restored from a backup, which has already ended the leases.
             renewed.stream().filter(leases::containsKey).toList().forEach(this::lose);
         }
         for (int i = 0; alive != null && i < renewed.size(); i++)
@@ -258,7 +261,7 @@ final class LeaseKeeper
         revoke(lease);
     }
 
-    /** If this fails, the lease simply expires. */
+    /** Revokes a lease. If that fails, the lease simply expires. */
     private void revoke(final HeldLease lease)
     {
         final CompletableFuture<Void> revoked = revoke(lease.id());

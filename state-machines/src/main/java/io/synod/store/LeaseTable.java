@@ -66,14 +66,14 @@ public final class LeaseTable
     }
 
     /** Fetches the keys page by page. */
-    private CompletableFuture<LeaseStatus> status(final long id, final byte[] behind, final List<byte[]> found)
+    private CompletableFuture<LeaseStatus> status(final long id, final byte[] after, final List<byte[]> found)
     {
         final boolean[] hasMore = new boolean[1];
-        return log.query(Request.lease(id, behind), Consistency.LINEARIZABLE, (revision, in) ->
+        return log.query(Request.lease(id, after), Consistency.LINEARIZABLE, (revision, in) ->
         {
             final LeaseStatus lease = LeaseStatus.read(id, in);
             // A member of an earlier release repeats the first keys, and does not report whether there are more.
-            lease.keys().stream().filter(key -> behind == null || Arrays.compareUnsigned(key, behind) > 0)
+            lease.keys().stream().filter(key -> after == null || Arrays.compareUnsigned(key, after) > 0)
                 .forEach(found::add);
             hasMore[0] = !in.isAtEnd() && in.readBoolean();
             return lease;

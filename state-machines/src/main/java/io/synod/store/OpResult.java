@@ -43,7 +43,7 @@ public final class OpResult
         return hasMore;
     }
 
-    /** The keys that were read, or the previous ones if the step was told to return them. */
+    /** The keys that were read, or the previous ones if the step asked for them. */
     public List<KeyValue> keys()
     {
         return keys;

@@ -78,7 +78,7 @@ final class PrefixRule
             "' of this client: create credentials with another --prefix";
     }
 
-    /** A client must not be able to forge lines in the member's log. */
+    /** Shortens a text and replaces control characters, so that a client cannot forge lines in the member's log. */
     static String printable(final String wanted)
     {
         final String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "...";

@@ -19,7 +19,7 @@ final class Reader
     /** The page length for a lagging watcher, which might never catch up with writers on short pages. */
     private static final int LONG_PAGE_LENGTH = 512 << 10;
     /** How many changes to other keys a waiting watcher may rescan before it gets an empty page to advance it. */
-    private static final int FEW = 1 << 8;
+    private static final int MAX_RESCANNED = 1 << 8;
     /** Space that a query's response reserves for the key from which to continue. */
     private static final int RESERVED = 5 << 10;
 
@@ -187,6 +187,6 @@ final class Reader
         answer.writeLong(next[0] == null ? Math.max(fromRevision, keyspace.revision() + 1) : next[0].revision());
         // A client in the middle of a revision may query a lagging member. Keep its position for the next query.
         answer.writeInt(next[0] != null ? next[0].part() : fromRevision > keyspace.revision() ? fromPart : 0);
-        return counts[1] > 0 || counts[0] > FEW;
+        return counts[1] > 0 || counts[0] > MAX_RESCANNED;
     }
 }

@@ -4,9 +4,7 @@ package io.synod.store;
 /** Why the store refused a request. Nothing was changed, except with {@link #ANSWER_TOO_LONG}. */
 public enum Refusal
 {
-    /**
-     * The request was not written by a store of this release or an earlier one, or the members do not host a store.
-     */
+    /** The request is not from a store of this release or an earlier one, or the members do not run a store. */
     MALFORMED,
     /** The store no longer has this revision. {@link StoreException#revision} is the oldest one available. */
     COMPACTED,
@@ -35,7 +33,7 @@ public enum Refusal
 
     private static final Refusal[] ALL = values();
 
-    /** The wire code; 0 stands for no refusal. */
+    /** The wire code; 0 means no refusal. */
     int code()
     {
         return ordinal() + 1;

@@ -21,8 +21,8 @@ final class Request
     static final int REVOKE = 18;
     static final int RENEW = 19;
     static final int KEEP_HISTORY = 20;
-    /** Replaces a command for which there was no heap. */
-    static final int NO_ROOM = 21;
+    /** Replaces a command that was rejected because the store had reached its heap limit. */
+    static final int NO_SPACE = 21;
     /** A member reports its heap limit. */
     static final int LIMIT = 22;
 
@@ -66,12 +66,12 @@ final class Request
     }
 
     /**
-     * Asks for a lease and its keys after {@code behind}; for all keys if that is null. Releases that do not know this
+     * Asks for a lease and its keys after {@code after}; for all keys if that is null. Releases that do not know this
      * field send the first keys again.
      */
-    static byte[] lease(final long id, final byte[] behind)
+    static byte[] lease(final long id, final byte[] after)
     {
-        return behind == null ? of(LEASE, id) : begin(LEASE).writeLong(id).writeBytes(behind).toBytes();
+        return after == null ? of(LEASE, id) : begin(LEASE).writeLong(id).writeBytes(after).toBytes();
     }
 
     /** Asks for the rest of a value that exceeds one response. */
@@ -92,9 +92,9 @@ final class Request
         return begin(GRANT).writeLong(id).writeLong(ttlNs).toBytes();
     }
 
-    static byte[] noRoom(final long used, final long limit)
+    static byte[] noSpace(final long used, final long limit)
     {
-        return begin(NO_ROOM).writeLong(used).writeLong(limit).toBytes();
+        return begin(NO_SPACE).writeLong(used).writeLong(limit).toBytes();
     }
 
     static byte[] replaceUsers(final byte[] next)

@@ -19,7 +19,7 @@ import io.synod.store.engine.Keyspace;
 
 /**
  * A replicated key-value store: keys in byte order, with transactions, watches, leases and the history of each key.
- * Each member of the cluster hosts a {@link StoreMachine}; applications use the store through a node or a client:
+ * Each member of the cluster runs a {@link StoreMachine}; applications use the store through a node or a client:
  * <pre>{@code
  * try (Store store = Store.on(log))
  * {
@@ -65,8 +65,8 @@ public final class Store implements AutoCloseable
     /**
      * Opens the store of a cluster. Open it once and keep it: all its watches and leases share one thread.
      *
-     * @param log a node or a client. It stays open when the store is closed. If the members host several state
-     *            machines, pass a {@code MachineLog}.
+     * @param log a node or a client. It stays open when the store is closed. If the members run several state machines,
+     *     pass a {@code MachineLog}.
      */
     public static Store on(final OrderedLog log)
     {
@@ -197,7 +197,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Reads the first keys of a range, as many as fit into 1 MiB. Use it to go through many keys without holding all of
+     * Reads the first keys of a range, as many as fit into 1 MiB. Use it to go through many keys without keeping all of
      * them in memory.
      *
      * @return at least one key if the range has any, and whether there are more.
@@ -338,9 +338,7 @@ public final class Store implements AutoCloseable
         return new LeaseTable(log);
     }
 
-    /**
-     * The highest revision that this object has seen in a response; 0 before the first one. The cluster may be ahead.
-     */
+    /** The highest revision that this object has seen in a response, or 0. The cluster may be ahead. */
     public long lastRevision()
     {
         return log.lastRevision();

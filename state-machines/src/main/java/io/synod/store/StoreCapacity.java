@@ -25,7 +25,7 @@ public final class StoreCapacity
         restoredAt = in.isAtEnd() ? bound : in.readLong();
     }
 
-    /** What the store holds, as of the same moment. */
+    /** The store's status, as of the same moment. */
     public StoreStatus status()
     {
         return status;

@@ -75,7 +75,7 @@ final class StoreLimit extends ShareLimit
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         return share().isReached() && CommandCost.mayGrow(new MessageReader(buffer, offset, length)) ?
-            new UnsafeBuffer(Request.noRoom(share().used(), share().limit())) : null;
+            new UnsafeBuffer(Request.noSpace(share().used(), share().limit())) : null;
     }
 
     @Override
@@ -106,7 +106,10 @@ final class StoreLimit extends ShareLimit
         return PrefixRule.confined(prefix, request, offset, length, refusals);
     }
 
-    /** Results depend on the history, so it shrinks only through replicated commands that all releases know. */
+    /**
+     * Returns a command that shrinks the history or reports this member's limit, if one is due. Results depend on the
+     * history, so it shrinks only through replicated commands that all releases know.
+     */
     @Override
     public byte[] ownCommand()
     {

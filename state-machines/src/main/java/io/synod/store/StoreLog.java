@@ -64,7 +64,7 @@ final class StoreLog
             send(() -> log.submitAsync(command), () -> log.submit(command, next), next);
     }
 
-    /** Long values are fetched by further queries. If one of those fails, the command has still been applied. */
+    /** Decodes a command's result. If a query for one of its long values fails, the command was still applied. */
     private <T> CompletableFuture<T> readResult(final byte[] bytes, final Answer<T> answer)
     {
         final CompletableFuture<T> result = read(bytes, answer, Refusal.ANSWER_TOO_LONG);
@@ -120,7 +120,10 @@ final class StoreLog
         }
     }
 
-    /** Without a state machine, a command gets no response and its outcome is unknown. A query reveals that cause. */
+    /**
+     * Looks for the cause of an unknown outcome. If the members run no state machine, a command gets no response, and
+     * only a query reports that cause.
+     */
     private <T> CompletableFuture<T> explain(final Throwable thrown)
     {
         if (!(Causes.unwrap(thrown) instanceof UnknownOutcomeException))
@@ -133,7 +136,7 @@ final class StoreLog
             .thenCompose(CompletableFuture::failedFuture);
     }
 
-    /** The command may be in the log, where a state machine that is added later would apply it. */
+    /** Unsafe to retry: the command may be in the log, where a state machine added later would apply it. */
     private static SynodException withoutMachine()
     {
         return SynodException.unsafeToRetry(

@@ -19,7 +19,7 @@ import io.synod.store.engine.Lease;
 import io.synod.support.FieldWriter;
 
 /**
- * The state machine behind {@link Store}. Each member of the cluster hosts one:
+ * The state machine that implements {@link Store}. Each member of the cluster runs one:
  * <pre>{@code
  * SynodNode.builder(memberId, members, directory).stateMachine(new StoreMachine()).start();
  * }</pre>
@@ -163,7 +163,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             case Request.GRANT -> grant(in.readLong(), lastLong(in), command.sequence());
             case Request.REVOKE -> end(leaseOf(lastLong(in)));
             case Request.RENEW -> renew(in, lease -> true);
-            case Request.NO_ROOM ->
+            case Request.NO_SPACE ->
             {
                 throw new Refused(Refusal.NO_SPACE, keyspace.revision(), StoreLimit.text(in.readLong(), lastLong(in)) +
                     ": delete what is not needed, or start the members with a larger -Xmx");
@@ -227,7 +227,7 @@ public final class StoreMachine implements ReplicatedStateMachine
             "a " + what + " of kind " + kind + " is not known to this release");
     }
 
-    /** Later releases may append fields. Refuses them rather than ignoring their meaning. */
+    /** Refuses trailing bytes: they may be fields of a later release, whose meaning must not be ignored. */
     private static void checkEnd(final MessageReader in)
     {
         if (!in.isAtEnd())
@@ -243,7 +243,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return number;
     }
 
-    /** The users must fit into one response: a gateway that cannot read them cannot check permissions. */
+    /** Replaces the users. They must fit into one response, or no gateway could read them to check permissions. */
     private void replaceUsers(final byte[] next)
     {
         if (next.length > Store.MAX_VALUE_LENGTH)
@@ -319,7 +319,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return lease;
     }
 
-    /** Reports other clients' leases as ended, so that the rest are still renewed. Refuses if all are foreign. */
+    /** Renews leases. Other clients' leases are reported as ended; if there are only such leases, this refuses. */
     private void renew(final MessageReader in, final Predicate<Lease> isOwn)
     {
         final long[] ids = new long[in.readCount(Long.BYTES)];
@@ -401,7 +401,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         reply.reply(answer.buffer(), 0, answer.length());
     }
 
-    /** Returns false if there is nothing new for the watcher. */
+    /** Writes the response to a query. Returns false if it is a watcher's query, and there are no new changes. */
     private boolean answer(final MessageReader in)
     {
         final int kind = in.readByte();
@@ -462,8 +462,8 @@ public final class StoreMachine implements ReplicatedStateMachine
         return reader.changes(fromRevision, fromPart, Request.readRanges(in), hasOld, answer);
     }
 
-    /** Writes a lease, and as many of its keys after {@code behind} as fit. */
-    private void writeLease(final Lease lease, final byte[] behind)
+    /** Writes a lease, and as many of its keys after {@code after} as fit. */
+    private void writeLease(final Lease lease, final byte[] after)
     {
         answer.writeLong(lease.ttlNs());
         answer.writeLong(keyspace.leases().leftNs(lease));
@@ -471,7 +471,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         answer.writeInt(0);
         int count = 0;
         boolean hasMore = false;
-        for (final byte[] key : behind == null ? lease.keys() : lease.keysBehind(behind))
+        for (final byte[] key : after == null ? lease.keys() : lease.keysAfter(after))
         {
             final int before = answer.length();
             answer.writeBytes(key);

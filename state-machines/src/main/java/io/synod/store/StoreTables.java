@@ -25,7 +25,7 @@ final class StoreTables
     static final int MAX_ROWS = 100;
 
     /** Matches the keys of {@code io.synod.recipes} for which the oldest key is the holder and the others wait. */
-    private static final Pattern TURN = Pattern.compile("((?:locks|elections|work)/.+?)//.*");
+    private static final Pattern LOCK_KEY = Pattern.compile("((?:locks|elections|work)/.+?)//.*");
 
     private StoreTables()
     {
@@ -71,8 +71,8 @@ final class StoreTables
         {
             return key.substring(0, key.length() - end.length());
         }
-        final Matcher turn = TURN.matcher(key);
-        return turn.matches() ? turn.group(1) : null;
+        final Matcher matcher = LOCK_KEY.matcher(key);
+        return matcher.matches() ? matcher.group(1) : null;
     }
 
     private static List<StateTable> tables(

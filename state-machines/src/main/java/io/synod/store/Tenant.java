@@ -10,8 +10,8 @@ import io.synod.support.FieldWriter;
  * A lease from before the store recorded owners may be this client's, so the client may claim it if it has keys and all
  * of them begin with the prefix.
  *
- * @param claimsEmpty whether it may also claim such a lease without keys. This is set after a rolling upgrade, during
- *                    which clients must keep all their leases.
+ * @param claimsEmpty whether the client may also claim such a lease if it has no keys. This is set after a rolling
+ *     upgrade, during which clients must keep all their leases.
  */
 record Tenant(String name, String prefix, boolean claimsEmpty)
 {

@@ -9,13 +9,10 @@ import io.synod.store.engine.Lease;
 import io.synod.store.engine.Version;
 import io.synod.support.FieldWriter;
 
-/**
- * Runs a transaction in three passes: choose the branches, check that every step can run, and only then apply the
- * steps.
- */
+/** Runs a transaction in three passes: choose the branches, check that every step can run, and apply the steps. */
 final class TxnRunner
 {
-    /** Must be the same in all releases, because it determines the outcome of replicated commands. */
+    /** The most range operations in a transaction. It determines the outcome of commands, so it must never change. */
     private static final int MAX_RANGES = 128;
 
     /** The chosen branch of a transaction, with those chosen for its nested transactions. */
@@ -127,7 +124,7 @@ final class TxnRunner
     private void check(final Put put)
     {
         checkLengths(put.key.length + (put.isInOrder() ? Keys.ORDER_LENGTH : 0), put.value.length);
-        if (put.lease != 0 && !takes(keyspace.leases().get(put.lease), put.key))
+        if (put.lease != 0 && !accepts(keyspace.leases().get(put.lease), put.key))
         {
             throw new Refused(Refusal.NO_LEASE, keyspace.revision(), "lease " + put.lease +
                 " does not exist, or has ended");
@@ -140,7 +137,7 @@ final class TxnRunner
     }
 
     /** Whether a lease accepts a key. A lease from before a restore accepts only updates of its existing keys. */
-    private boolean takes(final Lease lease, final byte[] key)
+    private boolean accepts(final Lease lease, final byte[] key)
     {
         final Version old = lease == null || lease.isRenewable() ? null : keyspace.get(key);
         return lease != null && (lease.isRenewable() || old != null && old.lease() == lease.id());

@@ -12,7 +12,7 @@ import io.synod.support.Uncaught;
 /** Reports changes in a range of keys to a listener until it is closed: {@link Store#watch}. */
 public final class Watch implements AutoCloseable
 {
-    /** With this many calls queued for its listener, a watch leaves its group and later catches up separately. */
+    /** With this many listener calls queued, a watch leaves its {@link WatchGroup} and later catches up separately. */
     private static final int MAX_WAITING = 1 << 10;
     /** The same limit in bytes of keys and values. */
     private static final long MAX_WAITING_BYTES = 8L << 20;
@@ -40,7 +40,7 @@ public final class Watch implements AutoCloseable
     private boolean isRunning;
     /** While {@link #isRunning}, the revision that is being delivered or is delivered next. */
     private long delivering;
-    private Runnable onRoom;
+    private Runnable onSpace;
     /** The next revision to deliver. Only the {@link Watches} thread changes it. */
     private long next;
     /** The group's next revision while this watch is caught up with its group; otherwise null. */
@@ -89,7 +89,7 @@ public final class Watch implements AutoCloseable
             }
             shared = newShared;
         }
-        answerAwaited();
+        completeAwaited();
     }
 
     /** Completes with the first revision that this watch reports, as soon as that is known. */
@@ -109,11 +109,11 @@ public final class Watch implements AutoCloseable
         {
             awaited.add(new Awaited(revision, delivered));
         }
-        answerAwaited();
+        completeAwaited();
         return delivered;
     }
 
-    void answerAwaited()
+    void completeAwaited()
     {
         final List<Awaited> done;
         synchronized (waiting)
@@ -154,34 +154,34 @@ public final class Watch implements AutoCloseable
     }
 
     /**
-     * Queues changes, given in revision order, and skips any already delivered. {@code nextBefore} is the first
+     * Queues changes, given in revision order, and skips any already delivered. {@code revisionLimit} is the first
      * revision that they do not cover.
      */
-    void take(final List<Change> changes, final long nextBefore)
+    void take(final List<Change> changes, final long revisionLimit)
     {
         final long from = next();
-        final List<Change> mine = new ArrayList<>();
+        final List<Change> batch = new ArrayList<>();
         for (final Change change : changes)
         {
             if (change.revision() >= from)
             {
-                if (!mine.isEmpty() && mine.get(0).revision() != change.revision() && !listener.takesManyRevisions())
+                if (!batch.isEmpty() && batch.get(0).revision() != change.revision() && !listener.takesManyRevisions())
                 {
-                    deliver(List.copyOf(mine));
-                    mine.clear();
+                    deliver(List.copyOf(batch));
+                    batch.clear();
                 }
-                mine.add(change);
+                batch.add(change);
             }
         }
-        if (!mine.isEmpty())
+        if (!batch.isEmpty())
         {
-            deliver(List.copyOf(mine));
+            deliver(List.copyOf(batch));
         }
         synchronized (waiting)
         {
-            next = Math.max(next, nextBefore);
+            next = Math.max(next, revisionLimit);
         }
-        answerAwaited();
+        completeAwaited();
     }
 
     private void deliver(final List<Change> changes)
@@ -221,10 +221,10 @@ public final class Watch implements AutoCloseable
                     delivering = call.revision;
                     waitingBytes -= call.bytes;
                 }
-                if (hasRoom(2))
+                if (hasSpace(2))
                 {
-                    toRun = onRoom;
-                    onRoom = null;
+                    toRun = onSpace;
+                    onSpace = null;
                 }
             }
             if (toRun != null)
@@ -259,18 +259,18 @@ public final class Watch implements AutoCloseable
     }
 
     /** Whether less than {@code 1 / part} of the queue is in use. */
-    private boolean hasRoom(final int part)
+    private boolean hasSpace(final int part)
     {
         return waiting.size() < MAX_WAITING / part && waitingBytes < MAX_WAITING_BYTES / part;
     }
 
     /** Returns true if the queue has space. Otherwise runs the callback once the queue is half empty. */
-    boolean awaitRoom(final Runnable newOnRoom)
+    boolean awaitSpace(final Runnable newOnSpace)
     {
         synchronized (waiting)
         {
-            onRoom = hasRoom(1) ? null : newOnRoom;
-            return onRoom == null;
+            onSpace = hasSpace(1) ? null : newOnSpace;
+            return onSpace == null;
         }
     }
 

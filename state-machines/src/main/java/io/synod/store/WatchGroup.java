@@ -21,7 +21,7 @@ final class WatchGroup
     private static final int MAX_RANGES = 16;
     private static final int MAX_RANGES_LENGTH = 8 << 10;
     private static final long RETRY_MS = 100;
-    /** An empty response that arrives sooner than this was not held back by the member. */
+    /** An empty response that arrives sooner than this was not a long poll, so the next query must wait. */
     private static final long DELAY_NS = 20_000_000L;
     private static final long IDLE_MS = 5;
 
@@ -38,9 +38,9 @@ final class WatchGroup
     /** The watches that received changes from the last response. Their queues may be full. */
     private final List<Watch> notified = new ArrayList<>();
     /** The changes received so far of a revision that continues in the next response. */
-    private final List<Change> begun = new ArrayList<>();
-    private long begunRevision;
-    private int begunPart;
+    private final List<Change> partial = new ArrayList<>();
+    private long partialRevision;
+    private int nextPart;
     private boolean isAsking;
     /** Whether the last query has failed because another cluster has taken over the addresses. */
     private boolean wasReplaced;
@@ -93,7 +93,7 @@ final class WatchGroup
             return;
         }
         owner.removeEnded();
-        leave();
+        removeFull();
         if (watches.isEmpty() && joining.isEmpty())
         {
             owner.onEmpty(this);
@@ -104,18 +104,18 @@ final class WatchGroup
         asked = new LinkedHashSet<>(joining);
         final long from = asked.stream().mapToLong(Watch::next)
             .reduce(watches.isEmpty() ? Long.MAX_VALUE : reached.next(), Math::min);
-        if (from != begunRevision ||
-            asked.stream().anyMatch(watch -> watch.next() <= begunRevision && !before.contains(watch)))
+        if (from != partialRevision ||
+            asked.stream().anyMatch(watch -> watch.next() <= partialRevision && !before.contains(watch)))
         {
             // Read the partial revision again: a new watch may need keys that the earlier query left out.
-            begun.clear();
-            begunRevision = from;
-            begunPart = 0;
+            partial.clear();
+            partialRevision = from;
+            nextPart = 0;
         }
         final long askedNs = threads.nowNs();
         final boolean hasOld = watches.hasOld() || asked.stream().anyMatch(watch -> watch.hasOld);
-        final byte[] query = Request.changes(from, begunPart, hasOld, ranges());
-        final List<Change> earlier = List.copyOf(begun);
+        final byte[] query = Request.changes(from, nextPart, hasOld, ranges());
+        final List<Change> earlier = List.copyOf(partial);
         Futures.then(
             log.query(query, Consistency.LOCAL, ChangesPage::read).thenCompose(page ->
                 hasOld ? OldValues.complete(log, earlier, page) : CompletableFuture.completedFuture(page)),
@@ -123,11 +123,11 @@ final class WatchGroup
     }
 
     /** Removes watches whose queues are full. They catch up separately once they have space. */
-    private void leave()
+    private void removeFull()
     {
         for (final Watch watch : notified)
         {
-            if (watch.isOpen() && !watch.awaitRoom(() -> threads.executor().execute(() -> owner.follow(watch))))
+            if (watch.isOpen() && !watch.awaitSpace(() -> threads.executor().execute(() -> owner.follow(watch))))
             {
                 remove(watch);
             }
@@ -147,7 +147,8 @@ final class WatchGroup
     private void onAnswer(final long askedNs, final ChangesPage page, final Throwable ex)
     {
         isAsking = false;
-        // After a restore, the main log fails one query and then uses the new cluster. A named log fails every query.
+        // After a restore from a backup, the cluster's main log fails one query and then uses the new cluster. A named
+        // log fails every query.
         final boolean isReplaced = Causes.hasReason(ex, Reason.CLUSTER_REPLACED);
         final boolean isGone = isReplaced && wasReplaced || Causes.hasReason(ex, Reason.NO_SUCH_LOG);
         wasReplaced = isReplaced;
@@ -156,12 +157,13 @@ final class WatchGroup
             onFailure(Causes.unwrap(ex), isGone);
             return;
         }
-        begun.addAll(page.changes());
-        begunRevision = page.nextRevision();
-        begunPart = page.nextPart();
-        final List<Change> whole = begun.stream().filter(change -> change.revision() < page.nextRevision()).toList();
-        begun.removeIf(change -> change.revision() < page.nextRevision());
-        deliver(whole, page);
+        partial.addAll(page.changes());
+        partialRevision = page.nextRevision();
+        nextPart = page.nextPart();
+        final List<Change> complete = partial.stream().filter(change ->
+            change.revision() < page.nextRevision()).toList();
+        partial.removeIf(change -> change.revision() < page.nextRevision());
+        deliver(complete, page);
         final boolean isAtEnd = page.nextRevision() > page.revision();
         if (isAtEnd)
         {
@@ -181,9 +183,9 @@ final class WatchGroup
     private void deliver(final List<Change> changes, final ChangesPage page)
     {
         final long nextRevision = page.nextRevision();
-        watches.forEach(changes, (watch, its) ->
+        watches.forEach(changes, (watch, matching) ->
         {
-            watch.take(its, nextRevision);
+            watch.take(matching, nextRevision);
             notified.add(watch);
         });
         // A watch that starts at a future revision must not advance the others.
@@ -205,7 +207,7 @@ final class WatchGroup
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)
         {
             // Watches at later revisions may still be able to continue.
-            end(all().stream().filter(watch -> watch.next() <= begunRevision).toList(), ex);
+            end(all().stream().filter(watch -> watch.next() <= partialRevision).toList(), ex);
             ask();
         }
         else if (isGone || ex instanceof StoreException)

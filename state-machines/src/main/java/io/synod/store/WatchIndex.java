@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** Indexes watches by their keys, so that a change costs nothing for the many watches that it does not affect. */
 final class WatchIndex
 {
-    /** Sorted by key. */
+    /** The watches of single keys, sorted by key. */
     private final TreeMap<KeyRange, Set<Watch>> singleKeys =
         new TreeMap<>(Comparator.comparing((KeyRange range) -> range.from, Arrays::compareUnsigned));
     private final Map<KeyRange, Set<Watch>> ranges = new HashMap<>();
@@ -93,15 +93,15 @@ final class WatchIndex
         if (!singleKeys.isEmpty())
         {
             changes.stream().collect(Collectors.groupingBy(change -> KeyRange.of(change.keyBytes())))
-                .forEach((key, its) -> singleKeys.getOrDefault(key, Collections.emptySet())
-                    .forEach(watch -> action.accept(watch, its)));
+                .forEach((key, matching) -> singleKeys.getOrDefault(key, Collections.emptySet())
+                    .forEach(watch -> action.accept(watch, matching)));
         }
         ranges.forEach((range, watches) ->
         {
-            final List<Change> its = range.of(changes);
-            if (!its.isEmpty())
+            final List<Change> matching = range.of(changes);
+            if (!matching.isEmpty())
             {
-                watches.forEach(watch -> action.accept(watch, its));
+                watches.forEach(watch -> action.accept(watch, matching));
             }
         });
     }

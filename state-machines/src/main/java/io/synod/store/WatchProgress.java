@@ -24,9 +24,9 @@ final class WatchProgress
         next = newNext;
         if (!awaited.isEmpty())
         {
-            final List<Watch> toAsk = List.copyOf(awaited);
-            toAsk.forEach(awaited::remove);
-            toAsk.forEach(Watch::answerAwaited);
+            final List<Watch> watches = List.copyOf(awaited);
+            watches.forEach(awaited::remove);
+            watches.forEach(Watch::completeAwaited);
         }
     }
 

@@ -21,7 +21,7 @@ public final class AccessRules
      */
     static final long MAX_HEAP_BYTES = 16 << 20;
 
-    /** Clients choose the entries, and thus their hash codes, so a hash table could take quadratic time. */
+    /** Finds duplicate entries. Clients choose the entries' hash codes, so a hash table could take quadratic time. */
     private static final Comparator<Acl> ORDER = Comparator.comparingInt(Acl::permissions)
         .thenComparing(entry -> entry.identity().scheme()).thenComparing(entry -> entry.identity().id());
 
@@ -69,7 +69,7 @@ public final class AccessRules
      * @throws TreeRefusal if the ACL is empty, takes more than {@code maxBytes} of heap, has an invalid identity, or
      *         uses {@code auth} for an unauthenticated caller.
      */
-    static List<Acl> settle(
+    static List<Acl> resolve(
         final List<Acl> wanted, final List<Identity> caller, final long maxBytes, final boolean allowsAnyDigest)
     {
         if (wanted.equals(Acl.OPEN))
@@ -77,29 +77,29 @@ public final class AccessRules
             return Acl.OPEN;
         }
         // An IP address does not authenticate a caller, and no ACL may name the superuser scheme.
-        final List<Identity> proved = caller.stream()
+        final List<Identity> authenticated = caller.stream()
             .filter(identity -> !identity.scheme().equals("ip") && !identity.scheme().equals(Identity.SUPER)).toList();
-        final List<Acl> settled = new ArrayList<>();
+        final List<Acl> resolved = new ArrayList<>();
         final Set<Acl> seen = new TreeSet<>(ORDER);
         long bytes = 0;
         for (final Acl entry : wanted)
         {
             final boolean isOfCaller = entry.identity().scheme().equals("auth");
-            final boolean isValid = isOfCaller ? !proved.isEmpty() : isValid(entry.identity(), allowsAnyDigest);
+            final boolean isValid = isOfCaller ? !authenticated.isEmpty() : isValid(entry.identity(), allowsAnyDigest);
             refuseIf(!isValid, TreeError.INVALID_ACL);
-            for (final Identity identity : isOfCaller ? proved : List.of(entry.identity()))
+            for (final Identity identity : isOfCaller ? authenticated : List.of(entry.identity()))
             {
                 final Acl next = new Acl(entry.permissions(), identity);
                 bytes += next.heapBytes();
                 refuseIf(bytes > maxBytes, TreeError.INVALID_ACL);
                 if (seen.add(next))
                 {
-                    settled.add(next);
+                    resolved.add(next);
                 }
             }
         }
-        refuseIf(settled.isEmpty(), TreeError.INVALID_ACL);
-        return Acl.shared(settled);
+        refuseIf(resolved.isEmpty(), TreeError.INVALID_ACL);
+        return Acl.shared(resolved);
     }
 
     private static boolean isValid(final Identity identity, final boolean allowsAnyDigest)

@@ -23,8 +23,8 @@ public record Applied(
     TreeView view, Origin origin, int error, List<OpResult> results, List<NodeChange> changes, SessionState session)
 {
     /**
-     * A session's current state. Connections with another attachment have lost the session. The attachment is 0 once
-     * the session has ended.
+     * A session's current state. The <em>attachment</em> identifies the connection that owns the session, so
+     * connections with another attachment have lost it. The attachment is 0 once the session has ended.
      *
      * @hidden
      */

@@ -2,8 +2,9 @@
 package io.synod.tree;
 
 /**
- * A copy of the tree, built from members' responses. Each response carries all steps up to some point, followed by
- * nodes as of that point, so the copied nodes are always consistent with each other. Uses no threads and no clock.
+ * A copy of the tree, built from members' responses. Each response carries all steps ({@link Applied} updates) up to
+ * some point, followed by nodes as of that point, so the copied nodes are always consistent with each other. Uses no
+ * threads and no clock.
  */
 final class CopiedTree
 {
@@ -13,12 +14,12 @@ final class CopiedTree
     private static final int UNREPORTED_VERSION = 2;
 
     private final Tree tree = new Tree();
-    private final Pieces steps = new Pieces();
-    private final Pieces nodes = new Pieces();
+    private final Fragments steps = new Fragments();
+    private final Fragments nodes = new Fragments();
     private long step = CopyQuery.NOTHING;
     private long digest;
     private byte[] lastKey;
-    private boolean isWhole;
+    private boolean isComplete;
     private long sequence;
     private int clusterVersion;
     private TreeFollower follower;
@@ -31,12 +32,12 @@ final class CopiedTree
 
     byte[] query()
     {
-        return new CopyQuery(step, digest, isWhole, lastKey, steps.offset(), nodes.offset()).toBytes();
+        return new CopyQuery(step, digest, isComplete, lastKey, steps.offset(), nodes.offset()).toBytes();
     }
 
-    boolean isWhole()
+    boolean isComplete()
     {
-        return isWhole;
+        return isComplete;
     }
 
     /** The last step applied to the copy; {@link CopyQuery#NOTHING} if none. */
@@ -60,13 +61,13 @@ final class CopiedTree
     /** Discards the copy, so that copying starts over. */
     void forget()
     {
-        final boolean wasWhole = isWhole;
-        isWhole = false;
+        final boolean wasComplete = isComplete;
+        isComplete = false;
         step = CopyQuery.NOTHING;
         lastKey = null;
         steps.forget();
         nodes.forget();
-        if (wasWhole)
+        if (wasComplete)
         {
             follower.onReplaced();
         }
@@ -90,7 +91,7 @@ final class CopiedTree
         {
             forget();
         }
-        else if (kind == CopyQuery.NEWS)
+        else if (kind == CopyQuery.UPDATES)
         {
             readSteps(in);
             if (!readNodes(in))
@@ -113,7 +114,7 @@ final class CopiedTree
             {
                 step++;
                 StepRecord.readNodes(next, tree);
-                if (isWhole)
+                if (isComplete)
                 {
                     follower.onApplied(StepRecord.readRest(next, tree.freeze(step)));
                 }
@@ -139,14 +140,14 @@ final class CopiedTree
             return true;
         }
         digest = newDigest;
-        boolean isCut = false;
+        boolean isFragment = false;
         while (in.readBoolean())
         {
             final Stat stat = in.readStat();
             final int creations = in.readInt();
             final RecordReader body = nodes.read(in);
-            isCut = body == null;
-            if (!isCut)
+            isFragment = body == null;
+            if (!isFragment)
             {
                 lastKey = body.readBytesOrNull();
                 tree.copy(tree.find(lastKey), Znode.restored(
@@ -155,11 +156,11 @@ final class CopiedTree
         }
         final boolean isLast = in.readBoolean();
         clusterVersion = in.isAtEnd() ? UNREPORTED_VERSION : in.readInt();
-        if (isLast && !isCut)
+        if (isLast && !isFragment)
         {
-            isWhole = true;
+            isComplete = true;
             follower.onReplaced();
         }
-        return !isWhole || tree.digest() == digest;
+        return !isComplete || tree.digest() == digest;
     }
 }

@@ -10,10 +10,10 @@ import io.synod.ReplicatedStateMachine.Query;
 import io.synod.ReplicatedStateMachine.Reply;
 
 /**
- * Answers the queries of processes that copy the tree. A member keeps no state for them: each query says what its
+ * Answers the queries of processes that copy the tree. A member keeps no state for them: each query reports what its
  * sender already has, so the next query may go to another member.
  *
- * @param maxBytes a response holds up to this many bytes of steps, and as many bytes of nodes.
+ * @param maxBytes a response has up to this many bytes of steps ({@link Applied} updates), and as many bytes of nodes.
  */
 record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clusterVersion)
 {
@@ -22,17 +22,17 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
     {
         final CopyQuery query = CopyQuery.read(new RecordReader(asked.buffer(), asked.offset(), asked.length()));
         final int kind = kindOf(query, asked.timeNs());
-        if (kind == CopyQuery.NO_NEWS && asked.waitForChange())
+        if (kind == CopyQuery.UNCHANGED && asked.waitForChange())
         {
             return;
         }
         final RecordWriter out = new RecordWriter().writeInt(CopyQuery.MARK).writeByte(kind)
             .writeLong(asked.sequence());
-        if (kind == CopyQuery.NEWS)
+        if (kind == CopyQuery.UPDATES)
         {
             final long step = query.step() == CopyQuery.NOTHING ? steps.last() : writeSteps(out, query);
-            out.writeBoolean(false).writeLong(step).writeLong(tree.zxid()).writeLong(steps.digestBehind(step));
-            final boolean isLast = step == steps.last() && !query.isWhole() && writeNodes(out, query);
+            out.writeBoolean(false).writeLong(step).writeLong(tree.zxid()).writeLong(steps.digestAfter(step));
+            final boolean isLast = step == steps.last() && !query.isComplete() && writeNodes(out, query);
             out.writeBoolean(false).writeBoolean(isLast).writeInt(clusterVersion.getAsInt());
         }
         reply.reply(new UnsafeBuffer(out.array()), 0, out.length());
@@ -46,12 +46,12 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
         }
         if (query.step() == CopyQuery.NOTHING)
         {
-            return CopyQuery.NEWS;
+            return CopyQuery.UPDATES;
         }
         // A member that is catching up may still lag behind the copy.
-        return query.step() > steps.last() ? CopyQuery.NO_NEWS :
+        return query.step() > steps.last() ? CopyQuery.UNCHANGED :
             !steps.canFollow(query.step(), query.digest()) ? CopyQuery.GONE :
-            query.isWhole() && query.step() == steps.last() ? CopyQuery.NO_NEWS : CopyQuery.NEWS;
+            query.isComplete() && query.step() == steps.last() ? CopyQuery.UNCHANGED : CopyQuery.UPDATES;
     }
 
     /** Returns the last step that the copy will have after this response. */
@@ -67,7 +67,7 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
             {
                 return step;
             }
-            if (!Pieces.write(out.writeBoolean(true), next, isFirst ? query.stepOffset() : 0, maxBytes))
+            if (!Fragments.write(out.writeBoolean(true), next, isFirst ? query.stepOffset() : 0, maxBytes))
             {
                 return step;
             }
@@ -95,7 +95,7 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
                 return false;
             }
             out.writeBoolean(true).writeStat(node.stat()).writeInt(node.creations());
-            return Pieces.write(out, body, isFirst ? query.nodeOffset() : 0, maxBytes);
+            return Fragments.write(out, body, isFirst ? query.nodeOffset() : 0, maxBytes);
         });
     }
 }

@@ -2,17 +2,18 @@
 package io.synod.tree;
 
 /**
- * The query with which a copy of the tree asks for new steps and, until it is complete, for the next nodes.
+ * The query with which a copy of the tree asks for new steps ({@link Applied} updates) and, until it is complete, for
+ * the next nodes.
  *
  * @param step       the copy's last step; {@link #NOTHING} to start a new copy.
  * @param digest     the tree's digest after that step, as a member reported it.
- * @param isWhole    whether the copy has all nodes.
+ * @param isComplete    whether the copy has all nodes.
  * @param lastKey    the key of the last node copied; null if none.
  * @param stepOffset bytes of the next step already received.
  * @param nodeOffset bytes of the next node already received.
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-record CopyQuery(long step, long digest, boolean isWhole, byte[] lastKey, int stepOffset, int nodeOffset)
+record CopyQuery(long step, long digest, boolean isComplete, byte[] lastKey, int stepOffset, int nodeOffset)
 {
     static final long NOTHING = -1;
 
@@ -21,9 +22,9 @@ record CopyQuery(long step, long digest, boolean isWhole, byte[] lastKey, int st
 
     // Response kinds.
     /** Steps and nodes. */
-    static final int NEWS = 1;
+    static final int UPDATES = 1;
     /** Nothing has changed. */
-    static final int NO_NEWS = 2;
+    static final int UNCHANGED = 2;
     /** The member is not retaining steps, because it knows of no copy. */
     static final int NOT_KEPT = 3;
     /** The copy is too old, or belongs to another cluster. */
@@ -33,7 +34,7 @@ record CopyQuery(long step, long digest, boolean isWhole, byte[] lastKey, int st
 
     byte[] toBytes()
     {
-        return new RecordWriter().writeByte(KIND).writeLong(step).writeLong(digest).writeBoolean(isWhole)
+        return new RecordWriter().writeByte(KIND).writeLong(step).writeLong(digest).writeBoolean(isComplete)
             .writeBytes(lastKey).writeInt(stepOffset).writeInt(nodeOffset).toBytes();
     }
 

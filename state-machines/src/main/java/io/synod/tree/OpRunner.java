@@ -65,7 +65,7 @@ final class OpRunner
             final OpResult result = run(op, caller);
             if (result.error() != TreeError.OK)
             {
-                tree.takeBack();
+                tree.rollBack();
                 changes.clear();
                 return failed(ops.size(), results.size(), result);
             }
@@ -74,13 +74,13 @@ final class OpRunner
         return results;
     }
 
-    private static List<OpResult> failed(final int count, final int culpritAt, final OpResult culprit)
+    private static List<OpResult> failed(final int count, final int failedAt, final OpResult failure)
     {
         final List<OpResult> results = new ArrayList<>(count);
         for (int i = 0; i < count; i++)
         {
-            results.add(i == culpritAt ? culprit :
-                OpResult.refused(i < culpritAt ? TreeError.OK : TreeError.RUNTIME_INCONSISTENCY));
+            results.add(i == failedAt ? failure :
+                OpResult.refused(i < failedAt ? TreeError.OK : TreeError.RUNTIME_INCONSISTENCY));
         }
         return results;
     }
@@ -107,7 +107,7 @@ final class OpRunner
         }
         if (op instanceof TreeOp.SetAcl set)
         {
-            final List<Acl> acl = settle(set.acl(), caller);
+            final List<Acl> acl = resolve(set.acl(), caller);
             final Znode node = nodeFor(set.path(), Acl.ADMIN, caller);
             checkVersion(node.aversion(), set.version());
             final Znode next = node.withAcl(acl);
@@ -119,9 +119,9 @@ final class OpRunner
         return new OpResult(TreeError.OK, check.path(), null);
     }
 
-    private List<Acl> settle(final List<Acl> wanted, final Caller caller)
+    private List<Acl> resolve(final List<Acl> wanted, final Caller caller)
     {
-        final List<Acl> acl = AccessRules.settle(wanted, caller.identities(), aclBytesLeft, caller.allowsAnyDigest());
+        final List<Acl> acl = AccessRules.resolve(wanted, caller.identities(), aclBytesLeft, caller.allowsAnyDigest());
         aclBytesLeft -= Acl.heapBytesOf(acl);
         return acl;
     }
@@ -144,7 +144,7 @@ final class OpRunner
         final String wanted = create.path();
         refuseIf(wanted.lastIndexOf('/') < 0 || wanted.indexOf('\0') >= 0, TreeError.BAD_ARGUMENTS);
         final long owner = ownerOf(create, caller);
-        final List<Acl> acl = settle(create.acl(), caller);
+        final List<Acl> acl = resolve(create.acl(), caller);
         final String parentPath = TreePath.parentOf(wanted);
         refuseIf(!TreePath.isValid(parentPath), TreeError.NO_NODE);
         final Znode parent = nodeFor(parentPath, Acl.CREATE, caller);
@@ -189,7 +189,7 @@ final class OpRunner
         return new OpResult(TreeError.OK, path, null);
     }
 
-    /** The caller has checked the permission, and that the node has no children. */
+    /** Deletes a node. The caller has checked the permission, and that the node has no children. */
     void remove(final String path, final Znode node)
     {
         tree.remove(path, node);

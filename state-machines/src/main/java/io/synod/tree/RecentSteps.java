@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The most recent steps of a {@link TreeMachine}, retained while some process copies the tree. A replicated command
- * turns retention on, so all members retain them, and a copy that loses its member can resume at another.
+ * The most recent steps ({@link Applied} updates) of a {@link TreeMachine}, retained while some process copies the
+ * tree. A replicated command turns retention on, so all members retain the steps, and a copy that loses its member can
+ * resume at another.
  */
 final class RecentSteps
 {
@@ -98,11 +99,11 @@ final class RecentSteps
     /** Whether a copy with this last step and digest can resume from the retained steps. */
     boolean canFollow(final long step, final long digest)
     {
-        return step >= first - 1 && step <= last && digest == digestBehind(step);
+        return step >= first - 1 && step <= last && digest == digestAfter(step);
     }
 
     /** The tree's digest after a retained step, or after the step that precedes the first retained one. */
-    long digestBehind(final long step)
+    long digestAfter(final long step)
     {
         return step < first ? digestBefore : steps.get(step).digest;
     }

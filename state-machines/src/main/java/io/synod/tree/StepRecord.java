@@ -10,7 +10,7 @@ import io.synod.tree.Applied.SessionState;
 import io.synod.tree.NodeChange.Kind;
 import io.synod.tree.TreeRequest.Origin;
 
-/** Encodes a step of a {@link TreeMachine} for copies of the tree: the changed nodes and the watch events. */
+/** Encodes a step (an {@link Applied} update) for copies of the tree: the changed nodes and the watch events. */
 final class StepRecord
 {
     private StepRecord()
@@ -80,7 +80,7 @@ final class StepRecord
     /** Applies a step's node changes to a copy, which may still be incomplete. */
     static void readNodes(final RecordReader in, final Tree tree)
     {
-        tree.leap(in.readLong());
+        tree.advanceZxid(in.readLong());
         while (in.readBoolean())
         {
             final byte[] key = in.readBytesOrNull();

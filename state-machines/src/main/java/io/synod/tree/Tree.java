@@ -61,7 +61,7 @@ final class Tree
     }
 
     /** Advances the zxid, because clients may have seen higher zxids than this state has. */
-    void leap(final long newZxid)
+    void advanceZxid(final long newZxid)
     {
         zxid = Math.max(zxid, newZxid);
     }
@@ -88,13 +88,13 @@ final class Tree
         return nodes.get(TreePath.keyOf(path));
     }
 
-    /** Sets the savepoint to which {@link #takeBack} rolls back. */
+    /** Sets the savepoint to which {@link #rollBack} rolls back. */
     void save()
     {
         saved = new Saved(nodes.freeze(), owned.freeze(), digest, nodeCount, size, heap);
     }
 
-    void takeBack()
+    void rollBack()
     {
         nodes = saved.nodes;
         owned = saved.owned;
@@ -210,7 +210,7 @@ final class Tree
     }
 
     /** Returns the paths of container and TTL nodes. */
-    List<String> mortal()
+    List<String> expirable()
     {
         final List<String> paths = new ArrayList<>();
         owned.scan(OwnedPath.keyOf(NodeOwner.CONTAINER, ""), null, path -> paths.add(path.path()));

@@ -19,16 +19,18 @@ import io.synod.support.Causes;
 import io.synod.tree.TreeRequest.Position;
 
 /**
- * Keeps a copy of the tree in a process that hosts no member. It queries one member at a time, and fails over to the
- * next. Once a second it submits a command that keeps the members retaining steps, and whose result shows which step
- * the copy should have reached. Everything runs on one thread.
+ * Keeps a copy of the tree in a process that runs no member. It queries one member at a time, and fails over to the
+ * next. Once a second it submits a command that keeps the members retaining steps ({@link Applied} updates), and whose
+ * result shows which step the copy should have reached. Everything runs on one thread.
  */
 @Internal
 public final class TreeCopy implements AutoCloseable
 {
     private static final long RETRY_MS = 100;
     private static final long PAUSE_MS = 5;
-    /** When nothing has changed, members hold a query for longer than this, unless they have too many queries. */
+    /**
+     * When nothing has changed, members delay their response for longer than this, unless they have too many queries.
+     */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_AGE_MS = 4_000;
 
@@ -51,8 +53,8 @@ public final class TreeCopy implements AutoCloseable
     private long currentNs;
 
     /**
-     * Does not start copying. The log must accept the tree's commands and queries, and is not closed by this class. The
-     * loop must run one task at a time, and the clock must be monotonic.
+     * Creates a copy, but does not start it. The log must accept the tree's commands and queries, and is not closed by
+     * this class. The loop must run one task at a time, and the clock must be monotonic.
      */
     public TreeCopy(final OrderedLog log, final ScheduledExecutorService loop, final NanoClock clock)
     {
@@ -83,7 +85,7 @@ public final class TreeCopy implements AutoCloseable
         });
     }
 
-    /** Completes when a leader has responded. Fails if the members host no tree, or this process lacks the rights. */
+    /** Completes when a leader has responded. Fails if the members run no tree, or this process lacks the rights. */
     public CompletableFuture<Void> found()
     {
         return found;
@@ -92,7 +94,7 @@ public final class TreeCopy implements AutoCloseable
     /** Whether the copy is complete and at most a few seconds stale. Call this on the loop. */
     public boolean isCurrent()
     {
-        return copy.isWhole() && clock.nanoTime() - currentNs < maxAgeNs;
+        return copy.isComplete() && clock.nanoTime() - currentNs < maxAgeNs;
     }
 
     /** The {@link TreeMachine#clusterVersion} of the member that answered last. Call this on the loop. */
@@ -194,7 +196,7 @@ public final class TreeCopy implements AutoCloseable
             follow();
         }
         checkReached();
-        if (kind == CopyQuery.NOT_KEPT || kind == CopyQuery.GONE || kind == CopyQuery.NO_NEWS && wasSoon)
+        if (kind == CopyQuery.NOT_KEPT || kind == CopyQuery.GONE || kind == CopyQuery.UNCHANGED && wasSoon)
         {
             later(PAUSE_MS, this::ask);
         }
@@ -204,7 +206,7 @@ public final class TreeCopy implements AutoCloseable
         }
     }
 
-    /** Resets the required sequence, because the cluster may have been replaced by one with fewer commands. */
+    /** Retries a query without a minimum sequence, because a restored cluster may have fewer commands. */
     private void onFailure(final Throwable ex)
     {
         leastSequence = 0;
@@ -251,7 +253,7 @@ public final class TreeCopy implements AutoCloseable
 
     private void checkReached()
     {
-        if (copy.isWhole() && copy.step() >= stepToReach)
+        if (copy.isComplete() && copy.step() >= stepToReach)
         {
             currentNs = sentNs;
         }

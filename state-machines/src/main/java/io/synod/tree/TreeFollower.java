@@ -3,7 +3,7 @@ package io.synod.tree;
 
 import io.synod.annotation.Internal;
 
-/** Receives each step of a {@link TreeMachine} on the applier thread. Hand the work off and return quickly. */
+/** Receives each step (update) of a {@link TreeMachine} on the applier thread. Hand the work off and return quickly. */
 @Internal
 public interface TreeFollower
 {

@@ -60,7 +60,7 @@ final class TreeImport
         {
             return Result.refused(TreeError.BAD_ARGUMENTS, done);
         }
-        tree.leap(part.zxid());
+        tree.advanceZxid(part.zxid());
         tree.save();
         final List<NodeChange> changes = new ArrayList<>();
         for (final ForeignNode node : part.nodes())
@@ -68,7 +68,7 @@ final class TreeImport
             final int error = add(node, part.zxid(), tree, changes);
             if (error != TreeError.OK)
             {
-                tree.takeBack();
+                tree.rollBack();
                 return Result.refused(error, done + changes.size());
             }
         }

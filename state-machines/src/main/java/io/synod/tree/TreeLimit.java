@@ -40,7 +40,7 @@ final class TreeLimit extends ShareLimit
     {
         if (!caller.prefix().isEmpty())
         {
-            // Not even a refusal is appended: the first command for the tree stops members that host only the store.
+            // Not even a refusal is appended: the first command for the tree stops members that run only the store.
             refusals.accept("credentials with a prefix cannot use the ZooKeeper tree");
             return null;
         }
@@ -54,7 +54,7 @@ final class TreeLimit extends ShareLimit
             clusterVersion >= TreeRequest.CURRENT_CLUSTER_VERSION ? TreeRequest.FORBIDDEN : TreeRequest.UNKNOWN));
     }
 
-    /** Null if the caller may send this kind of command. Queries start with the same byte as a hello. */
+    /** Why the caller may not send this kind of command, or null. Queries start with the same byte as a hello. */
     private static String objectionTo(final Caller caller, final int kind)
     {
         return switch (kind)

@@ -18,24 +18,27 @@ import io.synod.store.engine.LeaseClock;
 import io.synod.tree.Applied.SessionState;
 import io.synod.tree.TreeRequest.Origin;
 
-/** The state machine that holds the tree and its sessions. Each member of the cluster hosts one. */
+/**
+ * The state machine with ZooKeeper's tree of nodes and its sessions. Each member of the cluster runs one. Each applied
+ * command or expiry is a numbered <em>step</em>, which is published to a follower and to remote copies.
+ */
 public final class TreeMachine implements ReplicatedStateMachine
 {
-    /** Identifies this state machine among others that a member hosts. */
+    /** Identifies this state machine among others on the same log. */
     public static final String NAME = "tree";
 
     private static final long SESSIONS_TIMER = 1;
-    private static final long MORTAL_TIMER = 2;
-    private static final long MORTAL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long SWEEP_TIMER = 2;
+    private static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_ENDED = 1 << 8;
     private static final int MAX_SHORT_LENGTH = 4 << 10;
     /** Small enough that building a response does not delay commands for long. */
     private static final int MAX_COPIED_BYTES = 1 << 18;
     /** Retained steps may use the heap size divided by this. */
-    private static final int PART_OF_HEAP = 64;
+    private static final int HEAP_DIVISOR = 64;
     /** The epoch for time-based zxids: seconds since then fit into the upper half of a zxid until 2088. */
     private static final long SECONDS_FROM = 1_577_836_800L;
-    /** Exceeds the number of transactions after any backup. Applies if the clock was set back. */
+    /** How far a restore advances the zxid at least: more than all transactions since any backup. */
     private static final long RESTORED_GAP = 1L << 32;
 
     private final Tree tree = new Tree();
@@ -50,14 +53,14 @@ public final class TreeMachine implements ReplicatedStateMachine
     /** The outcome of the current command, for its response. */
     private int error;
     private int number;
-    private boolean hasMortal;
+    private boolean hasExpirable;
     /** The log session in which the current command was sent. */
     private long logSession;
     private volatile TreeFollower follower;
 
     public TreeMachine()
     {
-        this(Runtime.getRuntime().maxMemory() / PART_OF_HEAP, MAX_COPIED_BYTES);
+        this(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, MAX_COPIED_BYTES);
     }
 
     /** For copies of the tree, retains at most {@code mostKept} bytes and sends {@code mostSent} per response. */
@@ -138,7 +141,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         answer(reply);
     }
 
-    /** The response also identifies a new session: its id is the zxid, and its attachment is the step. */
+    /** Writes the response. For a new session, the zxid is the session's id, and the step identifies its connection. */
     private void answer(final Reply reply)
     {
         answer.putLong(0, step, ByteOrder.BIG_ENDIAN);
@@ -169,13 +172,13 @@ public final class TreeMachine implements ReplicatedStateMachine
             case TreeRequest.MEMBERS -> showMembers(origin, in.readText(), timeMs);
             case TreeRequest.SWEEP ->
             {
-                sweep(tree.mortal(), timeMs);
+                sweep(tree.expirable(), timeMs);
                 publish(origin, TreeError.OK, List.of(), null);
             }
             case TreeRequest.FORBIDDEN -> publish(origin, TreeError.NO_AUTH, List.of(), null);
             case TreeRequest.LIMIT ->
                 limit.share().onReport(in.readInt(), in.readLong(), TimeUnit.MILLISECONDS.toNanos(timeMs));
-            case TreeRequest.NO_ROOM ->
+            case TreeRequest.NO_SPACE ->
             {
                 tree.next();
                 publish(origin, TreeError.QUOTA_EXCEEDED, List.of(), null);
@@ -184,7 +187,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Does nothing if the list is unchanged, because several members may publish the same one. */
+    /** Publishes the member list unless it is unchanged, because several members may publish the same one. */
     private void showMembers(final Origin origin, final String list, final long timeMs)
     {
         if (!TreeRequest.isShown(list, tree.freeze(step)))
@@ -311,19 +314,19 @@ public final class TreeMachine implements ReplicatedStateMachine
         final OpRunner.Caller caller =
             new OpRunner.Caller(change.session(), change.identities(), timeMs, allowsAnyDigest);
         final List<OpResult> results = runner.runAll(change.ops(), caller);
-        if (change.ops().stream().anyMatch(TreeMachine::createsMortal))
+        if (change.ops().stream().anyMatch(TreeMachine::createsExpirable))
         {
-            watchMortal();
+            scheduleSweep();
         }
         publish(origin, change.isMulti() || results.isEmpty() ? TreeError.OK : results.get(0).error(), results, null);
     }
 
-    private void watchMortal()
+    private void scheduleSweep()
     {
-        if (!hasMortal)
+        if (!hasExpirable)
         {
-            hasMortal = true;
-            timers.schedule(MORTAL_TIMER, sessions.clock().replicatedNs() + MORTAL_INTERVAL_NS);
+            hasExpirable = true;
+            timers.schedule(SWEEP_TIMER, sessions.clock().replicatedNs() + SWEEP_INTERVAL_NS);
         }
     }
 
@@ -335,12 +338,12 @@ public final class TreeMachine implements ReplicatedStateMachine
         runner.addChanges(result.changes());
         if (result.error() == TreeError.OK && part.nodes().stream().anyMatch(node -> node.stat().owner() < 0))
         {
-            watchMortal();
+            scheduleSweep();
         }
         publish(origin, result.error(), List.of(), null);
     }
 
-    private static boolean createsMortal(final TreeOp op)
+    private static boolean createsExpirable(final TreeOp op)
     {
         return op instanceof TreeOp.Create create && create.lifetime().ordinal() >= TreeOp.Lifetime.CONTAINER.ordinal();
     }
@@ -349,21 +352,21 @@ public final class TreeMachine implements ReplicatedStateMachine
     public void onTimer(final long timerId, final long timeNs)
     {
         sessions.clock().advance(timeNs);
-        endWhatIsOver(timerId, timeNs);
+        expire(timerId, timeNs);
         recent.dropOld(timeNs);
         limit.share().onApplied(tree.heapBytes(), timeNs);
     }
 
-    private void endWhatIsOver(final long timerId, final long timeNs)
+    private void expire(final long timerId, final long timeNs)
     {
-        if (timerId == MORTAL_TIMER)
+        if (timerId == SWEEP_TIMER)
         {
-            final List<String> paths = tree.mortal();
-            hasMortal = !paths.isEmpty();
+            final List<String> paths = tree.expirable();
+            hasExpirable = !paths.isEmpty();
             sweep(paths, TimeUnit.NANOSECONDS.toMillis(timeNs));
-            if (hasMortal)
+            if (hasExpirable)
             {
-                timers.schedule(MORTAL_TIMER, timeNs + MORTAL_INTERVAL_NS);
+                timers.schedule(SWEEP_TIMER, timeNs + SWEEP_INTERVAL_NS);
             }
             return;
         }
@@ -395,12 +398,12 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Changes after the backup are lost, but clients may have seen them: voids all sessions and advances the zxid. */
+    /** Invalidates all sessions and advances the zxid, because clients may have seen changes that the backup lacks. */
     @Override
     public void onRestored(final long timeNs)
     {
         final long ofTime = TimeUnit.NANOSECONDS.toSeconds(timeNs) - SECONDS_FROM << Integer.SIZE;
-        tree.leap(Math.max(ofTime, tree.zxid() + RESTORED_GAP));
+        tree.advanceZxid(Math.max(ofTime, tree.zxid() + RESTORED_GAP));
         sessions.loseAll();
         step++;
         notifyReplaced();
@@ -425,7 +428,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     @Override
     public Snapshot snapshot()
     {
-        return TreeSnapshot.take(tree.freeze(step), sessions, hasMortal);
+        return TreeSnapshot.take(tree.freeze(step), sessions, hasExpirable);
     }
 
     @Override
@@ -433,7 +436,7 @@ public final class TreeMachine implements ReplicatedStateMachine
     {
         final TreeSnapshot.Head head = TreeSnapshot.read(in, tree, sessions);
         step = head.step();
-        hasMortal = head.hasMortal();
+        hasExpirable = head.hasExpirable();
         limit.share().onUsed(tree.heapBytes());
         notifyReplaced();
     }

@@ -98,27 +98,27 @@ final class TreePath
     /** The inclusive lower bound of the children's keys. */
     static byte[] firstChildOf(final String path)
     {
-        return behind(path, 0);
+        return withSuffix(path, 0);
     }
 
     /** The exclusive upper bound of the children's keys. */
     static byte[] childLimitOf(final String path)
     {
-        return behind(path, 1);
+        return withSuffix(path, 1);
     }
 
     /** The inclusive lower bound of the keys of all descendants below the children. */
     static byte[] firstBelowChildrenOf(final String path)
     {
-        return behind(path, '/');
+        return withSuffix(path, '/');
     }
 
     static byte[] limitBelowChildrenOf(final String path)
     {
-        return behind(path, '/' + 1);
+        return withSuffix(path, '/' + 1);
     }
 
-    private static byte[] behind(final String path, final int next)
+    private static byte[] withSuffix(final String path, final int next)
     {
         return ((path.equals(ROOT) ? "" : path) + (char)next).getBytes(StandardCharsets.UTF_8);
     }

@@ -13,12 +13,12 @@ import io.synod.tree.TreeOp.Lifetime;
  * logs.
  * <p>
  * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. Commands that it would
- * apply differently say so in their Javadoc, and must not be sent until every member runs a later release.
+ * apply differently are marked in their Javadoc, and must not be sent until every member runs a later release.
  */
 @Internal
 public final class TreeRequest
 {
-    /** A no-op that makes a step. Its response shows that the members host a tree. */
+    /** A no-op that still counts as a step (an {@link Applied} update). Its response shows that a tree exists. */
     static final int HELLO = 1;
     static final int OPEN = 2;
     static final int ATTACH = 3;
@@ -26,7 +26,7 @@ public final class TreeRequest
     static final int CLOSE = 5;
     static final int CHANGE = 6;
     /** Replaces a change in the log when the members have no heap for it. */
-    static final int NO_ROOM = 7;
+    static final int NO_SPACE = 7;
     /** A member reports its heap limit for the tree. */
     static final int LIMIT = 8;
     static final int IMPORT = 9;
@@ -63,8 +63,8 @@ public final class TreeRequest
     }
 
     /**
-     * Operations that are applied atomically. All are refused if the connection's attachment no longer matches the
-     * session's. In a multi, each operation has its own result.
+     * Operations that are applied atomically. All are refused if {@code attachment} no longer identifies the connection
+     * that owns the session. In a multi, each operation has its own result.
      */
     public record Change(
         long session, long attachment, List<Identity> identities, boolean isMulti, List<TreeOp> ops)
@@ -190,7 +190,7 @@ public final class TreeRequest
                 .writeBytes(node.data).writeAcl(node.acl).writeStat(node.stat)).toBytes();
     }
 
-    /** Publishes the members at {@link #MEMBERS_PATH}. The list has a line for each; its version is appended. */
+    /** Publishes the members at {@link #MEMBERS_PATH}. The list has one line per member; a version is appended. */
     public static byte[] members(final Origin origin, final String list)
     {
         return begin(MEMBERS, origin).writeText(list).toBytes();
@@ -236,7 +236,7 @@ public final class TreeRequest
             }
             final Origin origin = new Origin(command.readLong(), command.readLong());
             return kind == IMPORT || readChange(command).ops().stream().anyMatch(TreeRequest::grows) ?
-                begin(NO_ROOM, origin).toBytes() : null;
+                begin(NO_SPACE, origin).toBytes() : null;
         }
         catch (final MalformedRecordException ex)
         {

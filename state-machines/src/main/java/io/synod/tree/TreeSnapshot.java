@@ -23,7 +23,7 @@ final class TreeSnapshot
     private static final int FORMAT = 1;
 
     /** The fields that belong to {@link TreeMachine} itself. */
-    record Head(long step, boolean hasMortal)
+    record Head(long step, boolean hasExpirable)
     {
     }
 
@@ -31,7 +31,7 @@ final class TreeSnapshot
     {
     }
 
-    static Snapshot take(final TreeView view, final Sessions sessions, final boolean hasMortal)
+    static Snapshot take(final TreeView view, final Sessions sessions, final boolean hasExpirable)
     {
         final long replicatedNs = sessions.clock().replicatedNs();
         final long nowNs = sessions.clock().nowNs();
@@ -41,7 +41,7 @@ final class TreeSnapshot
             final DataOutputStream out = new DataOutputStream(to);
             out.writeByte(FORMAT);
             out.writeLong(view.step());
-            out.writeBoolean(hasMortal);
+            out.writeBoolean(hasExpirable);
             out.writeLong(view.zxid());
             out.writeLong(replicatedNs);
             out.writeLong(nowNs);

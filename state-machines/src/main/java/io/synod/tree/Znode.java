@@ -99,7 +99,7 @@ public final class Znode implements KeyTree.Item
         return next;
     }
 
-    /** Skips -1, which means "any version" in requests. */
+    /** Returns the next version number. It skips -1, which means "any version" in requests. */
     private static int following(final int version)
     {
         return version == -2 ? 0 : version + 1;
@@ -225,7 +225,7 @@ public final class Znode implements KeyTree.Item
         return creations;
     }
 
-    /** Whether a childless container has ever had a child, or a childless TTL node has outlived its TTL. */
+    /** Whether this container or TTL node has no children, and once had one (container) or has outlived its TTL. */
     boolean isExpired(final long timeMs)
     {
         return children == 0 && (NodeOwner.isTtl(owner) ? timeMs - mtime > NodeOwner.ttlOf(owner) : creations > 0);

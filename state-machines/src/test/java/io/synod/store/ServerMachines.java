@@ -136,7 +136,7 @@ final class ServerMachines implements ReplicatedStateMachine.Timers
             Request.grant(1, StoreMachine.MIN_TTL_NS),
             seed % 2 == 0 ? ofTenant(Request.grant(2, StoreMachine.MIN_TTL_NS)) : Request.renew(List.of(1L)),
             Request.of(Txn.of(Op.put("key1", new byte[3]).withLease(1), Op.put("key2", new byte[1]))),
-            List.of(Request.of(Request.ALLOW_VALUES, 2 << 20), Request.noRoom(2, 1), Request.noRight("no"),
+            List.of(Request.of(Request.ALLOW_VALUES, 2 << 20), Request.noSpace(2, 1), Request.noRight("no"),
                 Request.limit(1, 1 << 20), Request.replaceUsers(new byte[]{0, 0, 0, 0, 0, 0, 0, 1, 9}),
                 Request.below("key", new UnsafeBuffer(revoke), 0, revoke.length)).get(seed % 6)));
         while (commands.size() < 8)

@@ -89,7 +89,7 @@ class AccessRulesTest
         final List<Acl> once = IntStream.range(0, 200_000).mapToObj(i -> new Acl(-i, Identity.ANYONE)).toList();
         final List<Acl> twice = new ArrayList<>(once);
         twice.addAll(once);
-        assertTrue(once.equals(AccessRules.settle(twice, TreeHost.NOBODY, Long.MAX_VALUE, true)));
+        assertTrue(once.equals(AccessRules.resolve(twice, TreeHost.NOBODY, Long.MAX_VALUE, true)));
     }
 
     @Test

@@ -59,7 +59,7 @@ class CopiedTreeTest implements TreeFollower
     /** Asks until there is nothing new. */
     private void catchUp(final TreeHost host)
     {
-        while (ask(host) != CopyQuery.NO_NEWS)
+        while (ask(host) != CopyQuery.UNCHANGED)
         {
             // There is more.
         }
@@ -203,7 +203,7 @@ class CopiedTreeTest implements TreeFollower
         other.apply(TreeRequest.follow());
         member.create(client, "/a", Lifetime.PERSISTENT);
         catchUp(member);
-        assertEquals(CopyQuery.NO_NEWS, ask(other), "it is behind");
+        assertEquals(CopyQuery.UNCHANGED, ask(other), "it is behind");
         other.create(client, "/a", Lifetime.PERSISTENT);
         other.create(client, "/b", Lifetime.PERSISTENT);
         catchUp(other);

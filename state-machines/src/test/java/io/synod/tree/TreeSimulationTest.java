@@ -79,7 +79,7 @@ class TreeSimulationTest
         };
     }
 
-    private static boolean isWhole(final TreeMachine machine)
+    private static boolean isComplete(final TreeMachine machine)
     {
         final TreeView view = machine.view();
         final long[] count = new long[1];
@@ -104,6 +104,6 @@ class TreeSimulationTest
     void allMembersHaveTheSameTree()
     {
         Simulation.of(TreeWitness::newMachine).programs(3, () -> TreeSimulationTest::work)
-            .always(TreeSimulationTest::isWhole).run(Seeds.first(SEEDS));
+            .always(TreeSimulationTest::isComplete).run(Seeds.first(SEEDS));
     }
 }

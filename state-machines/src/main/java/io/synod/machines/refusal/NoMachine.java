@@ -27,8 +27,8 @@ public final class NoMachine
     }
 
     /**
-     * Advice for a {@code client} class that was given the plain log although the members host several machines; null
-     * if the answer is not such a refusal.
+     * Advice for a {@code client} class that was given the plain log although the members run several machines; null if
+     * the answer is not such a refusal.
      */
     public static String adviceFor(final byte[] answer, final Class<?> client)
     {

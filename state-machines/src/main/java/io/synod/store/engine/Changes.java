@@ -10,10 +10,13 @@ final class Changes
 {
     private static final int CHUNK_LENGTH = 1 << 10;
 
-    /** The first chunk grows from this length, because a node may host thousands of small stores. */
+    /** The first chunk grows from this length, because a node may have thousands of small stores. */
     private static final int FIRST_LENGTH = 16;
 
-    /** Revisions and sizes have separate arrays: each commit reads them for old versions, which are not cached. */
+    /**
+     * Consecutive versions. Their revisions and sizes are copied to arrays, because each commit reads them for old
+     * versions, which are not in the CPU cache.
+     */
     private static final class Chunk
     {
         private final Version[] versions;
@@ -38,11 +41,11 @@ final class Changes
     /** Returns a view of the versions from an index on, which another thread may read while this queue changes. */
     Changes freeze(final long index)
     {
-        final long place = first + index;
+        final long position = first + index;
         final Changes frozen = new Changes();
-        frozen.chunks.addAll(chunks.subList((int)(place / CHUNK_LENGTH), chunks.size()));
+        frozen.chunks.addAll(chunks.subList((int)(position / CHUNK_LENGTH), chunks.size()));
         frozen.chunks.forEach(chunk -> chunk.isShared = true);
-        frozen.first = (int)(place % CHUNK_LENGTH);
+        frozen.first = (int)(position % CHUNK_LENGTH);
         frozen.size = size - index;
         return frozen;
     }
@@ -54,40 +57,40 @@ final class Changes
 
     Version get(final long index)
     {
-        final long place = first + index;
-        return chunks.get((int)(place / CHUNK_LENGTH)).versions[(int)(place % CHUNK_LENGTH)];
+        final long position = first + index;
+        return chunks.get((int)(position / CHUNK_LENGTH)).versions[(int)(position % CHUNK_LENGTH)];
     }
 
     long revision(final long index)
     {
-        final long place = first + index;
-        return chunks.get((int)(place / CHUNK_LENGTH)).revisions[(int)(place % CHUNK_LENGTH)];
+        final long position = first + index;
+        return chunks.get((int)(position / CHUNK_LENGTH)).revisions[(int)(position % CHUNK_LENGTH)];
     }
 
     /** The size with which the version at an index was added. */
     long bytes(final long index)
     {
-        final long place = first + index;
-        return chunks.get((int)(place / CHUNK_LENGTH)).bytes[(int)(place % CHUNK_LENGTH)];
+        final long position = first + index;
+        return chunks.get((int)(position / CHUNK_LENGTH)).bytes[(int)(position % CHUNK_LENGTH)];
     }
 
     void add(final Version version, final long bytes)
     {
-        final long place = first + size;
-        if (place / CHUNK_LENGTH == chunks.size())
+        final long position = first + size;
+        if (position / CHUNK_LENGTH == chunks.size())
         {
             final int length = chunks.isEmpty() ? FIRST_LENGTH : CHUNK_LENGTH;
             chunks.add(new Chunk(new Version[length], new long[length], new long[length]));
         }
-        else if (place < CHUNK_LENGTH && place == chunks.get(0).versions.length)
+        else if (position < CHUNK_LENGTH && position == chunks.get(0).versions.length)
         {
             final Chunk old = chunks.get(0);
             final int length = 2 * old.versions.length;
             chunks.set(0, new Chunk(Arrays.copyOf(old.versions, length), Arrays.copyOf(old.revisions, length),
                 Arrays.copyOf(old.bytes, length)));
         }
-        final Chunk chunk = chunks.get((int)(place / CHUNK_LENGTH));
-        final int at = (int)(place % CHUNK_LENGTH);
+        final Chunk chunk = chunks.get((int)(position / CHUNK_LENGTH));
+        final int at = (int)(position % CHUNK_LENGTH);
         chunk.versions[at] = version;
         chunk.revisions[at] = version.revision();
         chunk.bytes[at] = bytes;
@@ -113,7 +116,10 @@ final class Changes
         return oldest;
     }
 
-    /** Returns the index of the first version at or after a revision and part, or the size if there is none. */
+    /**
+     * Returns the index of the first version at or after a {@link Version#part} of a revision, or the size if there is
+     * none.
+     */
     long indexOf(final long revision, final int part)
     {
         long low = 0;

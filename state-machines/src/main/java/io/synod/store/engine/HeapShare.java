@@ -11,7 +11,7 @@ import java.util.Map;
  */
 public final class HeapShare
 {
-    /** The rest of the heap is for the garbage collector, commands in flight, responses and snapshots. */
+    /** The fraction of the heap for state. The rest is for garbage, commands in flight, responses and snapshots. */
     private static final double SHARE = 0.6;
     /** Above this fraction of its limit, a member reports the limit to the others. */
     private static final double NEAR = 0.75;
@@ -28,7 +28,7 @@ public final class HeapShare
     {
     }
 
-    /** Used by the thread that applies commands. */
+    /** The members' reports, by member id. Used by the thread that applies commands. */
     private final Map<Integer, Report> reports = new HashMap<>();
 
     private int memberId;
@@ -68,7 +68,7 @@ public final class HeapShare
         used = bytes;
     }
 
-    /** Sets what the state holds, including old versions that do not count against its own limit. */
+    /** Sets the bytes that the state retains, including old versions that do not count against its own limit. */
     public void onRetained(final long bytes)
     {
         retained = bytes;
@@ -85,9 +85,9 @@ public final class HeapShare
         }
     }
 
-    public void onReport(final int reporter, final long itsLimit, final long timeNs)
+    public void onReport(final int reporter, final long reportersLimit, final long timeNs)
     {
-        reports.put(reporter, new Report(itsLimit, timeNs));
+        reports.put(reporter, new Report(reportersLimit, timeNs));
     }
 
     // The following methods may also be called by other threads.
@@ -128,11 +128,11 @@ public final class HeapShare
 
     public long ownLimit()
     {
-        final long ofLog = Math.max(MIN_LOG_LIMIT, mostBytes - otherLogs);
-        return isSet ? mostBytes : Math.min(ofLog, Math.max(MIN_LIMIT, ofLog - others));
+        final long logLimit = Math.max(MIN_LOG_LIMIT, mostBytes - otherLogs);
+        return isSet ? mostBytes : Math.min(logLimit, Math.max(MIN_LIMIT, logLimit - others));
     }
 
-    /** Like {@link #ownLimit}, but for lasting decisions: other logs cannot push it below a useful size. */
+    /** Like {@link #ownLimit}, but for decisions that persist: other logs cannot push it below a useful size. */
     public long lastingLimit()
     {
         return isSet ? mostBytes : Math.max(MIN_LIMIT, ownLimit());

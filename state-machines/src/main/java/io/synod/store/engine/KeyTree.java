@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 
 /**
  * A B+ tree with one item per key. It is copy-on-write, so {@link #freeze} costs nothing: each node belongs to an
- * edition, and only nodes of the current edition are changed in place. Older nodes are copied first.
+ * <em>edition</em>, the period between two freezes, and only nodes of the current edition are changed in place. Older
+ * nodes are copied first.
  */
 public final class KeyTree<T extends KeyTree.Item>
 {
@@ -17,8 +18,8 @@ public final class KeyTree<T extends KeyTree.Item>
         byte[] key();
     }
 
-    /** A node with fewer items is merged with its neighbour, if the merged node would still have spare room. */
-    private static final int FEW = TreeNode.CAPACITY / 4;
+    /** A node with fewer items is merged with its neighbour, if the merged node would still have spare capacity. */
+    private static final int MIN_ITEMS = TreeNode.CAPACITY / 4;
     private static final int MAX_JOINED = TreeNode.CAPACITY * 3 / 4;
 
     private Object edition = new Object();
@@ -166,7 +167,7 @@ public final class KeyTree<T extends KeyTree.Item>
         {
             node.remove(index);
         }
-        else if (child.count < FEW && node.count > 1)
+        else if (child.count < MIN_ITEMS && node.count > 1)
         {
             join(node, Math.max(0, index - 1));
         }

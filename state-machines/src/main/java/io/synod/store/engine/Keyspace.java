@@ -33,7 +33,7 @@ public final class Keyspace
     private final AtomicInteger views = new AtomicInteger();
     /** Versions that left the history while a frozen view might still follow their links to older versions. */
     private final ArrayDeque<Version> viewed = new ArrayDeque<>();
-    /** How many of the first {@link #viewed} versions no view needs any more. Later views never look past them. */
+    /** How many versions at the head of {@link #viewed} were needed only by views that have since been closed. */
     private int unviewed;
     /** The newest version of each key, including deletions that are still in the history. */
     private KeyTree<Version> tree = new KeyTree<>();
@@ -284,7 +284,7 @@ public final class Keyspace
         put(key, null, 0);
     }
 
-    /** Call this right after the older version was looked up in the tree. */
+    /** Stores a key's next version. Call this right after the older version was looked up in the tree. */
     private void apply(final Version older, final Version next)
     {
         if (older == null)
@@ -382,9 +382,7 @@ public final class Keyspace
         mostHistoryBytes = newMostBytes;
     }
 
-    /**
-     * Discards the history before a revision, which must be between {@link #oldest} and {@link #revision}, inclusive.
-     */
+    /** Discards the history before a revision, which must be from {@link #oldest} to {@link #revision}. */
     public void compact(final long newOldest)
     {
         oldest = newOldest;
@@ -406,9 +404,9 @@ public final class Keyspace
     }
 
     /**
-     * Called after a restore. Sets the revision to the time in microseconds, and so skips all revisions that any
-     * cluster of this log can have issued since the backup, even a cluster restored from a later backup. A client that
-     * asks for an old revision is told that it was compacted.
+     * Called after a restore from a backup. Sets the revision to the time in microseconds, and so skips all revisions
+     * that any cluster of this log can have issued since the backup, even a cluster restored from a later backup. A
+     * request for an old revision is then refused as compacted.
      */
     public void leap(final long timeNs)
     {
@@ -497,9 +495,7 @@ public final class Keyspace
         return changes.size() - changes.indexOf(fromRevision, fromPart);
     }
 
-    /**
-     * Returns a view of the current state. Another thread may read it while the keyspace changes, and must close it.
-     */
+    /** Returns a view of the current state, which another thread may read while this changes. It must be closed. */
     public KeyspaceView freeze()
     {
         if (views.getAndIncrement() == 0)

@@ -40,8 +40,8 @@ public final class Lease
     }
 
     /**
-     * The name of the client with a prefix that may use it; empty if none may. Null if it was granted before the store
-     * {@link Leases#hasOwners}, and no such client has used it since.
+     * The name of the {@code Tenant} (a client restricted to a key prefix) that may use this lease; empty if none may.
+     * Null if the lease predates {@link Leases#hasOwners recorded owners}, and no tenant has used it since.
      */
     public String owner()
     {
@@ -71,7 +71,7 @@ public final class Lease
     }
 
     /** Returns the keys after the given one, which need not exist. */
-    public Collection<byte[]> keysBehind(final byte[] key)
+    public Collection<byte[]> keysAfter(final byte[] key)
     {
         return keys.tailSet(key, false);
     }

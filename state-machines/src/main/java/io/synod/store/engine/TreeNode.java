@@ -4,7 +4,7 @@ package io.synod.store.engine;
 import java.util.Arrays;
 
 /**
- * A node of a {@link KeyTree}. In a leaf, {@code keys} holds the key of each item. In an inner node, the items are
+ * A node of a {@link KeyTree}. In a leaf, {@code keys} contains the key of each item. In an inner node, the items are
  * children, and each key is a lower bound for the keys of its child.
  */
 final class TreeNode

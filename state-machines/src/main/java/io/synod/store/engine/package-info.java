@@ -9,7 +9,7 @@
  *   Leases   --&gt; Lease       deadlines by the lease clock, and the keys that end with them
  * </pre>
  *
- * May import: Agrona, and {@link io.synod.StateLimit}.
+ * May import: Agrona, and {@code io.synod}.
  */
 @Internal
 package io.synod.store.engine;

@@ -21,7 +21,7 @@ final class StoreMutants
             "                lease.onRenewed(nowNs());"),
         Mutant.of("A waiter has the lock though its own lease may have ended", "recipes.md, locks", WAITER,
             "    private void begin()\n    {\n        if (lease.isHeld())",
-            "    private void begin()\n    {\n        if (!turn.isDone())"),
+            "    private void begin()\n    {\n        if (!granted.isDone())"),
         Mutant.of("Whoever waits does not hear of those who leave while it joins", "recipes.md, locks", WAITER,
             "store.watch(through(before.get(0).key(), last), revision + 1, this)",
             "store.watch(through(before.get(0).key(), last), 0, this)"),
@@ -29,10 +29,10 @@ final class StoreMutants
             "before.size() == ahead.size()",
             "before.size() <= ahead.size()"),
         Mutant.of("A release that has failed is not tried again", "recipes.md, locks", WAITER,
-            "again(this::delete, thrown)",
+            "retry(this::delete, thrown)",
             "onLeft()"),
         Mutant.of("Whoever has a lock again has the same fencing token", "recipes.md, locks", WAITER,
-            "return mine.created();",
+            "return ownKey.created();",
             "return lease.id();"));
 
     static final List<Mutant> WATCHES = List.of(

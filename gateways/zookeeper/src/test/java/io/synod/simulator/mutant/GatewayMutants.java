@@ -44,7 +44,7 @@ final class GatewayMutants
             "parent.creations());",
             "parent.children());"),
         Mutant.of("Of several changes those before the culprit are done", "multi", RUNNER,
-            "                tree.takeBack();\n",
+            "                tree.rollBack();\n",
             ""),
         Mutant.of("Watchers hear of changes that were taken back", "multi", RUNNER,
             "                changes.clear();\n",
@@ -59,16 +59,16 @@ final class GatewayMutants
             "        sessions.loseAll();\n",
             ""),
         Mutant.of("Zxids go on from the backup", "restored", MACHINE,
-            "        tree.leap(Math.max(ofTime, tree.zxid() + RESTORED_GAP));\n",
+            "        tree.advanceZxid(Math.max(ofTime, tree.zxid() + RESTORED_GAP));\n",
             ""),
         Mutant.of("A gateway is not told that its member has missed steps", "snapshots", MACHINE,
             "        limit.share().onUsed(tree.heapBytes());\n        notifyReplaced();\n",
             "        limit.share().onUsed(tree.heapBytes());\n"),
         Mutant.of("Clients go on with a copy of the tree that has begun again", "copies", "tree/CopiedTree.java",
-            "        if (wasWhole)\n",
-            "        if (wasWhole && isWhole)\n").and(
-            "            isWhole = true;\n            follower.onReplaced();\n",
-            "            isWhole = true;\n"));
+            "        if (wasComplete)\n",
+            "        if (wasComplete && isComplete)\n").and(
+            "            isComplete = true;\n            follower.onReplaced();\n",
+            "            isComplete = true;\n"));
 
     static final List<Mutant> GATEWAY = List.of(
         Mutant.of("Answers come before the events of what they show", "watches", LINE,

@@ -9,9 +9,9 @@ import java.util.zip.CRC32C;
  * so the transfer restarts if the record changes meanwhile. The sender calls {@link #write}, and the receiver uses an
  * instance to reassemble the record.
  */
-final class Pieces
+final class Fragments
 {
-    private byte[] begun = new byte[0];
+    private byte[] partial = new byte[0];
     private int length;
     private int checksum;
 
@@ -23,9 +23,9 @@ final class Pieces
     {
         final int from = offset < record.length ? offset : 0;
         final int to = Math.min(record.length, from + limit);
-        final boolean isWhole = to - from == record.length;
-        out.writeInt(record.length).writeInt(isWhole ? 0 : checksumOf(record)).writeInt(from)
-            .writeBytes(isWhole ? record : Arrays.copyOfRange(record, from, to));
+        final boolean isComplete = to - from == record.length;
+        out.writeInt(record.length).writeInt(isComplete ? 0 : checksumOf(record)).writeInt(from)
+            .writeBytes(isComplete ? record : Arrays.copyOfRange(record, from, to));
         return to == record.length;
     }
 
@@ -44,7 +44,7 @@ final class Pieces
 
     void forget()
     {
-        begun = new byte[0];
+        partial = new byte[0];
         length = 0;
     }
 
@@ -62,23 +62,23 @@ final class Pieces
         }
         if (offset == 0)
         {
-            begun = new byte[wholeLength];
+            partial = new byte[wholeLength];
             length = 0;
             checksum = wholeChecksum;
         }
-        if (offset != length || wholeLength != begun.length || wholeChecksum != checksum)
+        if (offset != length || wholeLength != partial.length || wholeChecksum != checksum)
         {
             forget();
             return null;
         }
-        System.arraycopy(piece, 0, begun, offset, piece.length);
+        System.arraycopy(piece, 0, partial, offset, piece.length);
         length += piece.length;
-        if (length < begun.length)
+        if (length < partial.length)
         {
             return null;
         }
-        final RecordReader whole = RecordReader.of(begun);
+        final RecordReader complete = RecordReader.of(partial);
         forget();
-        return whole;
+        return complete;
     }
 }
