@@ -3,6 +3,7 @@ package io.synod;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -17,11 +18,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 
 import io.synod.failure.Reason;
-import io.synod.support.PollLimit;
-import io.synod.support.Termination;
+import io.synod.support.ListenerLoop;
 
-/** A listener: a thread that polls a subscription until it is closed or fails. It works with any log. */
-final class ListenerThread implements Listener
+/** Implements {@link Listener}: polls a subscription to any log, and applies the error policy to its commands. */
+final class ListenerThread implements Listener, ListenerLoop.Task
 {
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
@@ -33,26 +33,25 @@ final class ListenerThread implements Listener
     private final Attempts attempts;
     private final String description;
     private final Subscription subscription;
-    private final Thread thread;
-    private final Termination termination = new Termination();
+    private final ListenerLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progress = lock.newCondition();
     private volatile boolean isClosing;
     private volatile boolean isServed;
     private volatile long nextSequence;
     /** The last command that was handled or skipped; 0 until the subscription knows where it starts. */
-    private final AtomicLong passedThrough = new AtomicLong();
+    private final AtomicLong handledThrough = new AtomicLong();
     /** The lowest sequence that a thread in {@link #awaitHandled} waits for. Written under the lock. */
     private volatile long awaited = Long.MAX_VALUE;
     /** Whether the handler is running. It stays true if the handler's failure stops the listener. */
     private boolean isInHandler;
 
     /** Thrown to end a poll without consuming the current command, which the subscription then delivers again. */
-    private static final class NotYet extends RuntimeException
+    private static final class RetryLater extends RuntimeException
     {
         private static final long serialVersionUID = 1;
 
-        NotYet()
+        RetryLater()
         {
             super(null, null, false, false);
         }
@@ -66,8 +65,7 @@ final class ListenerThread implements Listener
         attempts = new Attempts(
             policy, new Attempts.Origin(log.logName(), OptionalInt.empty(), Optional.ofNullable(name)), reports);
         description = name == null ? "the listener" : "the listener '" + name + "'";
-        thread = new Thread(this::run, name == null ? "synod-listener" : "synod-listener-" + name);
-        thread.setDaemon(true);
+        loop = new ListenerLoop(name == null ? "synod-listener" : "synod-listener-" + name, List.of(this));
         subscription =
             name == null ? log.subscribe(start, this::onCommand) : log.subscribe(name, start, this::onCommand);
         nextSequence = subscription.nextSequence();
@@ -81,7 +79,7 @@ final class ListenerThread implements Listener
         final ListenerThread listener = new ListenerThread(log, name, start, policy, handler);
         try
         {
-            listener.thread.start();
+            listener.loop.start();
         }
         catch (final OutOfMemoryError ex)
         {
@@ -121,7 +119,7 @@ final class ListenerThread implements Listener
             }
         }
         isInHandler = false;
-        pass(sequence);
+        publishHandled(sequence);
         if (isClosing)
         {
             // Ends this poll.
@@ -129,7 +127,7 @@ final class ListenerThread implements Listener
         }
     }
 
-    /** Returns true to retry the failed command, and false to skip it. Throws if the subscription must stay at it. */
+    /** Returns true to retry the failed command, and false to skip it. Throws to leave the command unconsumed. */
     private boolean isRetryDue()
     {
         // A handler may fail because the application is shutting down, which is no reason to skip its command.
@@ -147,7 +145,7 @@ final class ListenerThread implements Listener
         if (step == Attempts.Step.WAIT)
         {
             isInHandler = false;
-            throw new NotYet();
+            throw new RetryLater();
         }
         return step == Attempts.Step.DELIVER;
     }
@@ -162,53 +160,33 @@ final class ListenerThread implements Listener
         }
     }
 
-    private void run()
+    @Override
+    public boolean isClosing()
     {
-        Throwable failure = null;
-        try (subscription)
+        return isClosing;
+    }
+
+    @Override
+    public int poll(final int limit) throws InterruptedException
+    {
+        try
         {
-            pollUntilClosed();
+            final int delivered = subscription.poll(limit, WAIT);
+            publish(delivered > 0);
+            return delivered;
         }
-        catch (final Throwable ex)
+        catch (final RetryLater ex)
         {
-            final boolean isLogClosed =
-                !isInHandler && ex instanceof SynodException closed && closed.reason() == Reason.CLOSED;
-            failure = isLogClosed ? null : ex;
-        }
-        finally
-        {
-            finish(failure);
+            publish(true);
+            awaitRetry();
+            return 0;
         }
     }
 
-    private void pollUntilClosed() throws InterruptedException
+    @Override
+    public boolean hasHandlerFailed()
     {
-        int limit = 1;
-        while (!isClosing)
-        {
-            final long startNs = System.nanoTime();
-            int handed = 0;
-            try
-            {
-                handed = subscription.poll(limit, WAIT);
-            }
-            catch (final NotYet ex)
-            {
-                publish(true);
-                awaitRetry();
-            }
-            catch (final InterruptedException ex)
-            {
-                // A handler may leave its thread interrupted, which does not stop the listener. It may also throw this
-                // exception, in a language that does not check exceptions.
-                if (isInHandler)
-                {
-                    throw ex;
-                }
-            }
-            limit = PollLimit.next(limit, handed, System.nanoTime() - startNs);
-            publish(handed > 0);
-        }
+        return isInHandler;
     }
 
     private void publish(final boolean hasRead)
@@ -216,9 +194,9 @@ final class ListenerThread implements Listener
         final long next = subscription.nextSequence();
         nextSequence = next;
         isServed = subscription.isServed();
-        if ((hasRead || isServed) && next - 1 > passedThrough.getPlain())
+        if ((hasRead || isServed) && next - 1 > handledThrough.getPlain())
         {
-            pass(next - 1);
+            publishHandled(next - 1);
         }
     }
 
@@ -226,9 +204,9 @@ final class ListenerThread implements Listener
      * Publishes progress without a full memory fence per command. The signal may therefore miss a waiting thread, which
      * checks again after {@link #RECHECK_NS}.
      */
-    private void pass(final long sequence)
+    private void publishHandled(final long sequence)
     {
-        passedThrough.setRelease(sequence);
+        handledThrough.setRelease(sequence);
         if (sequence >= awaited)
         {
             signal();
@@ -249,31 +227,34 @@ final class ListenerThread implements Listener
         }
     }
 
-    private void finish(final Throwable failure)
+    @Override
+    public void release()
     {
         try
         {
-            publish(isInHandler);
-            isServed = false;
-            termination.onStopped(failure);
-            signal();
-            if (failure != null)
-            {
-                System.getLogger("io.synod").log(
-                    Level.ERROR, description + " has stopped before command " + nextSequence, failure);
-            }
+            subscription.close();
         }
         finally
         {
-            termination.onStopped(failure);
-            termination.complete();
+            publish(isInHandler);
+            isServed = false;
+        }
+    }
+
+    @Override
+    public void onStopped()
+    {
+        signal();
+        if (loop.failure() != null)
+        {
+            reports.log(Level.ERROR, description + " has stopped before command " + nextSequence, loop.failure());
         }
     }
 
     @Override
     public CompletableFuture<Void> completion()
     {
-        return termination.completion();
+        return loop.completion();
     }
 
     @Override
@@ -285,19 +266,18 @@ final class ListenerThread implements Listener
         {
             while (true)
             {
-                final boolean isStopped = termination.isStopped();
+                final boolean isStopped = loop.isStopped();
                 awaited = Math.min(awaited, sequence);
-                if (passedThrough.get() >= sequence)
+                if (handledThrough.get() >= sequence)
                 {
                     return true;
                 }
                 if (isStopped)
                 {
                     throw new SynodException(Reason.CLOSED, description + " has stopped before command " +
-                        nextSequence +
-                        (termination.join() == null ? "" : ": " + termination.join()), termination.join());
+                        nextSequence + (loop.failure() == null ? "" : ": " + loop.failure()), loop.failure());
                 }
-                if (Thread.currentThread() == thread)
+                if (loop.isOwnThread())
                 {
                     throw new SynodException(Reason.MISUSE, "a handler must not wait for its own listener");
                 }
@@ -318,7 +298,7 @@ final class ListenerThread implements Listener
     @Override
     public long nextSequence()
     {
-        return Math.max(nextSequence, passedThrough.get() + 1);
+        return Math.max(nextSequence, handledThrough.get() + 1);
     }
 
     @Override
@@ -330,22 +310,22 @@ final class ListenerThread implements Listener
     @Override
     public ListenerStatus status()
     {
-        final boolean hasEnded = termination.isStopped();
+        final boolean hasEnded = loop.isStopped();
         final Optional<ListenerStatus.Failure> failure = attempts.failure();
         final Throwable stopping =
             failure.filter(ListenerStatus.Failure::isStopped).map(each -> attempts.stopCause()).orElse(null);
-        return reports.status(hasEnded, hasEnded ? termination.join() : stopping, failure.stream().toList());
+        return reports.status(hasEnded, hasEnded ? loop.failure() : stopping, failure.stream().toList());
     }
 
     @Override
     public void close()
     {
         isClosing = true;
-        if (Thread.currentThread() != thread)
+        if (!loop.isOwnThread())
         {
             // Ends a blocking poll.
             subscription.close();
-            termination.complete();
+            loop.awaitCompletion();
         }
     }
 }

@@ -3,20 +3,16 @@ package io.synod.topics;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.synod.ErrorPolicy;
 import io.synod.ListenerStatus;
-import io.synod.failure.Reason;
 import io.synod.node.AtExit;
-import io.synod.support.Causes;
-import io.synod.support.PollLimit;
-import io.synod.support.Termination;
+import io.synod.support.ListenerLoop;
 
 /**
  * Dedicated daemon threads, one by default, that each poll a {@link TopicConsumer}, with the same guarantees. Start one
@@ -36,32 +32,18 @@ public final class TopicListener implements AutoCloseable
 {
     private static final Duration WAIT = Duration.ofMillis(500);
 
-    /** The cause that stopped the listener, and the records that were failing at that time. */
-    private record Stop(Throwable cause, List<ListenerStatus.Failure> failures)
-    {
-    }
-
     private final List<TopicConsumer> consumers;
-    private final int maxBatch;
-    private final List<Thread> threads = new ArrayList<>();
-    private final AtomicInteger running;
-    private final AtomicReference<Stop> failure = new AtomicReference<>();
-    private final Termination termination = new Termination();
+    private final ListenerLoop loop;
+    /** The records that were failing when a failure stopped the listener; null until then. */
+    private final AtomicReference<List<ListenerStatus.Failure>> failuresAtStop = new AtomicReference<>();
     /** The shutdown hook; null if there is none. */
     private AtExit hook;
 
     private TopicListener(final List<TopicConsumer> consumers, final int maxBatch)
     {
         this.consumers = consumers;
-        this.maxBatch = maxBatch;
-        running = new AtomicInteger(consumers.size());
-        for (final TopicConsumer consumer : consumers)
-        {
-            final Thread thread = new Thread(() -> run(consumer),
-                "synod-listener-" + consumer.topic().name() + (consumers.size() > 1 ? "-" + threads.size() : ""));
-            thread.setDaemon(true);
-            threads.add(thread);
-        }
+        loop = new ListenerLoop("synod-listener-" + consumers.get(0).topic().name(),
+            consumers.stream().map(consumer -> new ConsumerTask(this, consumer, maxBatch)).toList());
     }
 
     static TopicListener start(final Topic topic, final ConsumerOptions options, final Delivery<?> delivery)
@@ -74,7 +56,7 @@ public final class TopicListener implements AutoCloseable
             {
                 listener.closeAtExit();
             }
-            listener.threads.forEach(Thread::start);
+            listener.loop.start();
         }
         catch (final OutOfMemoryError ex)
         {
@@ -106,65 +88,56 @@ public final class TopicListener implements AutoCloseable
         }
     }
 
-    private void run(final TopicConsumer consumer)
+    /** Polls one of the listener's consumers. */
+    private record ConsumerTask(TopicListener listener, TopicConsumer consumer, int maxBatch)
+        implements ListenerLoop.Task
     {
-        try (consumer)
+        @Override
+        public boolean isClosing()
         {
-            pollUntilClosed(consumer);
+            return consumer.isClosed();
         }
-        catch (final Throwable ex)
-        {
-            onEnd(consumer, ex);
-        }
-        finally
-        {
-            if (running.decrementAndGet() == 0)
-            {
-                final Stop stop = failure.get();
-                termination.onStopped(stop == null ? null : stop.cause);
-                cancelHook();
-                termination.complete();
-            }
-        }
-    }
 
-    private void pollUntilClosed(final TopicConsumer consumer)
-    {
-        int limit = maxBatch;
-        while (!consumer.isClosed())
+        @Override
+        public int poll(final int limit) throws InterruptedException
         {
-            final long startNs = System.nanoTime();
+            return consumer.poll(maxBatch > 1 ? maxBatch : limit, WAIT);
+        }
+
+        @Override
+        public boolean hasHandlerFailed()
+        {
+            return consumer.hasCallbackFailed();
+        }
+
+        /** Stops all threads. The failing records are saved first, because a closed consumer has no partitions. */
+        @Override
+        public void onError(final Throwable failure)
+        {
             try
             {
-                final int delivered = consumer.poll(limit, WAIT);
-                limit = maxBatch > 1 ? maxBatch : PollLimit.next(limit, delivered, System.nanoTime() - startNs);
-            }
-            catch (final Throwable ex)
-            {
-                // A handler may leave its thread interrupted, which does not stop the listener.
-                if (!(ex instanceof InterruptedException) || consumer.hasCallbackFailed())
+                if (failure != null)
                 {
-                    onEnd(consumer, ex);
+                    listener.failuresAtStop.compareAndSet(null, listener.failures());
+                    consumer.reports().log(Level.ERROR, "a listener of " + consumer.topic() + " has stopped", failure);
                 }
             }
-        }
-    }
-
-    /** Stops all threads. The failing records are noted first, because a closed consumer has no partitions. */
-    private void onEnd(final TopicConsumer consumer, final Throwable thrown)
-    {
-        final boolean isClosed = !consumer.hasCallbackFailed() && Causes.reasonOf(thrown) == Reason.CLOSED;
-        try
-        {
-            if (!isClosed)
+            finally
             {
-                failure.compareAndSet(null, new Stop(thrown, failures()));
-                consumer.reports().log(Level.ERROR, "a listener of " + consumer.topic() + " has stopped", thrown);
+                listener.consumers.forEach(TopicConsumer::stop);
             }
         }
-        finally
+
+        @Override
+        public void release()
         {
-            consumers.forEach(TopicConsumer::stop);
+            consumer.close();
+        }
+
+        @Override
+        public void onStopped()
+        {
+            listener.cancelHook();
         }
     }
 
@@ -174,7 +147,7 @@ public final class TopicListener implements AutoCloseable
      */
     public CompletableFuture<Void> completion()
     {
-        return termination.completion();
+        return loop.completion();
     }
 
     /** Returns the listener's partitions, in ascending order. */
@@ -187,10 +160,12 @@ public final class TopicListener implements AutoCloseable
     /** Returns the listener's health, and the counts of its {@link ErrorPolicy}. It does not block. */
     public ListenerStatus status()
     {
-        final boolean isStopped = termination.isStopped();
-        final Stop stop = failure.get();
+        final boolean isStopped = loop.isStopped();
+        final Throwable cause = loop.failure();
+        // Read before failuresAtStop, which is set before a failure closes the consumers.
+        final List<ListenerStatus.Failure> current = failures();
         return consumers.get(0).reports()
-            .status(isStopped, stop == null ? null : stop.cause, stop == null ? failures() : stop.failures);
+            .status(isStopped, cause, Objects.requireNonNullElse(failuresAtStop.get(), current));
     }
 
     /** Whether the listener was asked to stop. Its handler may still be running. */
@@ -221,9 +196,9 @@ public final class TopicListener implements AutoCloseable
     public void close()
     {
         consumers.forEach(TopicConsumer::stop);
-        if (!threads.contains(Thread.currentThread()))
+        if (!loop.isOwnThread())
         {
-            termination.complete();
+            loop.awaitCompletion();
         }
     }
 }

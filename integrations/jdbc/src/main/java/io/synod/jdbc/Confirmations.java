@@ -42,12 +42,6 @@ final class Confirmations
         this.source = source;
     }
 
-    /** Throws {@link IllegalArgumentException} if the source has no such partition. */
-    void requirePartition(final int partition)
-    {
-        source.requirePartition(partition);
-    }
-
     /** Returns false if the offset is invalid, or the log cannot be read now. The sink's thread reports the cause. */
     boolean confirm(final int partition, final long sequence, final Offset offset, final long timeoutNs)
         throws InterruptedException

@@ -61,17 +61,17 @@ final class Fence
             if (offsets.endLockHolder(partition, offset))
             {
                 patienceNs *= 2;
-                SinkLoop.LOGGER.log(Level.WARNING, settings + " has ended " + session);
+                SinkTask.LOGGER.log(Level.WARNING, settings + " has ended " + session);
             }
             else
             {
-                SinkLoop.LOGGER.log(Level.WARNING, settings + " waits for " + session);
+                SinkTask.LOGGER.log(Level.WARNING, settings + " waits for " + session);
             }
         }
         catch (final SQLException ex)
         {
             offsets.disconnect();
-            SinkLoop.LOGGER.log(Level.WARNING, settings + " cannot end " + session + ": " + ex);
+            SinkTask.LOGGER.log(Level.WARNING, settings + " cannot end " + session + ": " + ex);
         }
     }
 

@@ -71,7 +71,7 @@ final class InvalidOffsets
         }
         catch (final SynodException | InterruptedException ex)
         {
-            SinkLoop.LOGGER.log(System.Logger.Level.WARNING, "cannot check the offset of " + log + ": " + ex);
+            SinkTask.LOGGER.log(System.Logger.Level.WARNING, "cannot check the offset of " + log + ": " + ex);
         }
     }
 }

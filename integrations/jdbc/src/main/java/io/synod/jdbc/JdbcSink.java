@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.jdbc;
 
-import java.lang.System.Logger.Level;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ import io.synod.Message;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.support.Termination;
+import io.synod.support.ListenerLoop;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -54,31 +55,32 @@ public final class JdbcSink implements AutoCloseable
     private static final long RECHECK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final SinkSettings<?> settings;
-    private final SinkLoop<?> loop;
-    private final Progress progress;
+    private final Source<?> source;
+    private final OffsetTable offsets;
+    private final Progress progress = new Progress();
     private final Confirmations confirmations;
-    private final Thread thread;
-    private final Termination termination = new Termination();
+    private final ListenerLoop loop;
 
-    private JdbcSink(
-        final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress,
-        final Confirmations confirmations)
+    /** Stores the first offsets if the sink is new, opens the source, and starts the sink's thread. */
+    <R> JdbcSink(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets)
+        throws SQLException, InterruptedException
     {
         this.settings = settings;
-        this.loop = loop;
-        this.progress = progress;
-        this.confirmations = confirmations;
-        thread = new Thread(this::run, "synod-sink-" + settings.name());
-        thread.setDaemon(true);
-    }
-
-    static JdbcSink start(
-        final SinkSettings<?> settings, final SinkLoop<?> loop, final Progress progress,
-        final Confirmations confirmations)
-    {
-        final JdbcSink sink = new JdbcSink(settings, loop, progress, confirmations);
-        sink.thread.start();
-        return sink;
+        this.source = source;
+        this.offsets = offsets;
+        confirmations = new Confirmations(source);
+        final SinkTask<R> task = new SinkTask<>(settings, source, offsets, progress);
+        loop = new ListenerLoop("synod-sink-" + settings.name(), List.of(task));
+        try
+        {
+            task.open();
+            loop.start();
+        }
+        catch (final Throwable ex)
+        {
+            task.release();
+            throw ex;
+        }
     }
 
     /**
@@ -135,7 +137,7 @@ public final class JdbcSink implements AutoCloseable
      */
     public CompletableFuture<Void> completion()
     {
-        return termination.completion();
+        return loop.completion();
     }
 
     /** Returns the error that has caused the current retries, for a health check; empty once the sink works again. */
@@ -171,8 +173,8 @@ public final class JdbcSink implements AutoCloseable
     public boolean awaitWritten(final int partition, final long sequence, final Duration timeout)
         throws InterruptedException
     {
-        confirmations.requirePartition(partition);
-        final boolean isHandler = Thread.currentThread() == thread;
+        source.requirePartition(partition);
+        final boolean isHandler = loop.isOwnThread();
         final long timeoutNs = isHandler ? 0 : Math.max(0, TimeUnit.NANOSECONDS.convert(timeout));
         final long startNs = System.nanoTime();
         long leftNs = timeoutNs;
@@ -188,11 +190,11 @@ public final class JdbcSink implements AutoCloseable
             TimeUnit.NANOSECONDS.sleep(offset == null ? 0 : Math.min(RECHECK_NS, leftNs));
             leftNs = timeoutNs - (System.nanoTime() - startNs);
         }
-        while (leftNs > 0 && !termination.isStopped());
-        if (termination.isStopped())
+        while (leftNs > 0 && !loop.isStopped());
+        if (loop.isStopped())
         {
             throw new SynodException(Reason.CLOSED, settings + " has stopped, and cannot confirm record " + sequence +
-                (termination.join() == null ? "" : ": " + termination.join()), termination.join());
+                (loop.failure() == null ? "" : ": " + loop.failure()), loop.failure());
         }
         if (isHandler)
         {
@@ -209,33 +211,13 @@ public final class JdbcSink implements AutoCloseable
     public void close()
     {
         progress.isClosing = true;
-        if (Thread.currentThread() != thread)
+        if (!loop.isOwnThread())
         {
-            if (!termination.await(settings.stallTimeoutNs()))
+            if (!loop.awaitStop(settings.stallTimeoutNs()))
             {
-                loop.abort();
+                offsets.abort();
             }
-            termination.complete();
-        }
-    }
-
-    private void run()
-    {
-        Throwable failure = null;
-        try (loop)
-        {
-            loop.run();
-        }
-        catch (final Throwable ex)
-        {
-            failure = ex;
-            SinkLoop.LOGGER.log(Level.ERROR, settings + " has stopped", ex);
-        }
-        finally
-        {
-            termination.onStopped(failure);
-            progress.onStopped();
-            termination.complete();
+            loop.awaitCompletion();
         }
     }
 }

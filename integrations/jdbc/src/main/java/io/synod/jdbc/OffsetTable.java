@@ -97,7 +97,7 @@ final class OffsetTable
         }
         if (!hasPositionColumn)
         {
-            SinkLoop.LOGGER.log(Level.INFO, settings + " recognizes its log only by the time of the last record. To " +
+            SinkTask.LOGGER.log(Level.INFO, settings + " recognizes its log only by the time of the last record. To " +
                 "store the log's id too, run: alter table " + table + " add " + Dialect.POSITION_COLUMN);
         }
         return covered;
@@ -369,7 +369,7 @@ final class OffsetTable
         }
         catch (final SQLException ex)
         {
-            SinkLoop.LOGGER.log(Level.DEBUG, settings + " has dropped a broken connection", ex);
+            SinkTask.LOGGER.log(Level.DEBUG, settings + " has dropped a broken connection", ex);
         }
         transaction = null;
     }
@@ -387,7 +387,7 @@ final class OffsetTable
         }
         catch (final SQLException ex)
         {
-            SinkLoop.LOGGER.log(Level.WARNING, settings + " cannot abort its connection", ex);
+            SinkTask.LOGGER.log(Level.WARNING, settings + " cannot abort its connection", ex);
         }
     }
 

@@ -238,7 +238,7 @@ final class PartitionWriter<R>
         }
         if (givenUp != null)
         {
-            SinkLoop.LOGGER.log(Level.WARNING, settings + " has skipped " + source.nameOf(partition, last.sequence()),
+            SinkTask.LOGGER.log(Level.WARNING, settings + " has skipped " + source.nameOf(partition, last.sequence()),
                 givenUp.getCause());
         }
         progress.consecutiveSkips = givenUp == null ? 0 : progress.consecutiveSkips + 1;

@@ -173,24 +173,7 @@ public final class SinkBuilder<R>
         Objects.requireNonNull(handler, "handler must not be null");
         final SinkSettings<R> settings = new SinkSettings<>(
             name, start, batchSize, attempts, maxConsecutiveSkips, stallTimeout.toNanos(), handler, skipHandler, logs);
-        final Source<R> source = sources.get();
-        final Progress progress = new Progress();
-        final OffsetTable offsets = new OffsetTable(dataSource, table, settings);
-        final SinkLoop<R> loop = new SinkLoop<>(settings, source, offsets, progress);
-        JdbcSink sink = null;
-        try
-        {
-            loop.open();
-            sink = JdbcSink.start(settings, loop, progress, new Confirmations(source));
-            return sink;
-        }
-        finally
-        {
-            if (sink == null)
-            {
-                loop.close();
-            }
-        }
+        return new JdbcSink(settings, sources.get(), new OffsetTable(dataSource, table, settings));
     }
 
     private static int positive(final String option, final int value)

@@ -161,7 +161,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         }
         catch (final SynodException ex)
         {
-            SinkLoop.LOGGER.log(System.Logger.Level.DEBUG, "cannot report offsets to the group", ex);
+            SinkTask.LOGGER.log(System.Logger.Level.DEBUG, "cannot report offsets to the group", ex);
         }
         unreported.clear();
         reportedAtNs = System.nanoTime();

@@ -13,12 +13,14 @@ import java.util.concurrent.locks.LockSupport;
 import io.synod.PositionException;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.support.ListenerLoop;
 
 /**
- * The loop of a sink's thread: reads the available records, and lets each partition write them. It keeps polling while
- * the database is failing, so that a consumer stays in its group, and is assigned the partitions of a stalled instance.
+ * The work of a sink's thread: each poll reads the available records, and lets each partition write them. It keeps
+ * polling while the database is failing, so that a consumer stays in its group, and is assigned the partitions of a
+ * stalled instance.
  */
-final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
+final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
 {
     static final Logger LOGGER = System.getLogger("io.synod");
 
@@ -48,7 +50,7 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
     /** Whether the cluster was replaced, and the source has not been reopened yet. */
     private boolean isReplaced;
 
-    SinkLoop(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets, final Progress progress)
+    SinkTask(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets, final Progress progress)
     {
         this.settings = settings;
         this.source = source;
@@ -75,39 +77,37 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         }
     }
 
-    void run() throws SQLException
+    @Override
+    public boolean isClosing()
     {
-        while (!progress.isClosing)
+        return progress.isClosing;
+    }
+
+    /** Ignores the limit, because the batch size decides how much is read. */
+    @Override
+    public int poll(final int limit) throws SQLException, InterruptedException
+    {
+        try
         {
-            try
+            if (isReplaced)
             {
-                if (isReplaced)
-                {
-                    reopen();
-                }
-                if (backoff.isOver())
-                {
-                    write();
-                }
-                read();
+                reopen();
             }
-            catch (final SinkException ex)
+            if (backoff.isOver())
             {
-                throw ex;
+                write();
             }
-            catch (final SynodException ex)
-            {
-                if (ex.reason() == Reason.CLOSED)
-                {
-                    return;
-                }
-                onLogFailure(ex);
-            }
-            catch (final InterruptedException ignored)
-            {
-                // A handler may leave its thread interrupted, which does not stop the sink.
-            }
+            read();
         }
+        catch (final SinkException ex)
+        {
+            throw ex;
+        }
+        catch (final SynodException ex)
+        {
+            onLogFailure(ex);
+        }
+        return fullest;
     }
 
     /** Throws unless the sink can continue. */
@@ -278,14 +278,23 @@ final class SinkLoop<R> implements Source.Receiver<R>, AutoCloseable
         writers.get(partition).onInvalid(cause);
     }
 
-    /** Any thread may call this, to end a statement that hangs. */
-    void abort()
+    @Override
+    public void onError(final Throwable failure)
     {
-        offsets.abort();
+        if (failure != null)
+        {
+            LOGGER.log(Level.ERROR, settings + " has stopped", failure);
+        }
     }
 
     @Override
-    public void close()
+    public void onStopped()
+    {
+        progress.onStopped();
+    }
+
+    @Override
+    public void release()
     {
         offsets.disconnect();
         source.close();

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.support;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.synod.failure.Reason;
+
+/**
+ * The daemon threads of a log listener, a topic listener or a JDBC sink. Each thread polls one {@link Task} until the
+ * task is closed or fails. The loop has stopped when its last thread has released its task. Thread-safe.
+ */
+public final class ListenerLoop
+{
+    private static final int MAX_LIMIT = 1024;
+    private static final long SLOW_POLL_NS = 10_000_000L;
+
+    /** The part of the loop that depends on what is read. Only the task's thread calls these methods. */
+    public interface Task
+    {
+        boolean isClosing();
+
+        /** Waits for records, and passes them to the handler. Returns their number. A task may ignore the limit. */
+        int poll(int limit) throws Exception;
+
+        /** Whether the exception that ended the last poll came from the application's handler. */
+        default boolean hasHandlerFailed()
+        {
+            return false;
+        }
+
+        /** Called when {@link #poll} or {@link #release} has thrown. The failure is null if the log was closed. */
+        default void onError(final Throwable failure)
+        {
+            // The loop records the failure itself.
+        }
+
+        /** Closes the task's resources, after its last poll. */
+        void release();
+
+        /** Called on the last task when the loop has stopped, before {@link #completion} completes. */
+        void onStopped();
+    }
+
+    private final List<Thread> threads = new ArrayList<>();
+    private final AtomicInteger running;
+    private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    /** Separate from {@link #stopped}, so that the application's callbacks and cancellations cannot affect Synod. */
+    private final CompletableFuture<Void> completion = new CompletableFuture<>();
+
+    /** Creates the threads without starting them. If there are several, their names end with a number. */
+    public ListenerLoop(final String threadName, final List<? extends Task> tasks)
+    {
+        running = new AtomicInteger(tasks.size());
+        for (final Task task : tasks)
+        {
+            final String name = tasks.size() > 1 ? threadName + "-" + threads.size() : threadName;
+            threads.add(new Daemon(name).newThread(() -> run(task)));
+        }
+    }
+
+    public void start()
+    {
+        threads.forEach(Thread::start);
+    }
+
+    private void run(final Task task)
+    {
+        try (AutoCloseable unused = task::release)
+        {
+            pollUntilClosed(task);
+        }
+        catch (final Throwable ex)
+        {
+            onError(task, ex);
+        }
+        finally
+        {
+            if (running.decrementAndGet() == 0)
+            {
+                finish(task);
+            }
+        }
+    }
+
+    private void pollUntilClosed(final Task task)
+    {
+        int limit = 1;
+        while (!task.isClosing())
+        {
+            try
+            {
+                final long startNs = System.nanoTime();
+                final int delivered = task.poll(limit);
+                // Positions are saved and partitions move only between polls, so a slow handler gets fewer records.
+                if (System.nanoTime() - startNs > SLOW_POLL_NS)
+                {
+                    limit = 1;
+                }
+                else if (delivered == limit)
+                {
+                    limit = Math.min(2 * limit, MAX_LIMIT);
+                }
+            }
+            catch (final Throwable ex)
+            {
+                // A handler may leave its thread interrupted, which does not stop the loop. It may also throw
+                // InterruptedException, in a language that does not check exceptions.
+                if (!(ex instanceof InterruptedException) || task.hasHandlerFailed())
+                {
+                    onError(task, ex);
+                    return;
+                }
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An exception cannot suppress itself.
+    private void onError(final Task task, final Throwable thrown)
+    {
+        final boolean isLogClosed = !task.hasHandlerFailed() && Causes.hasReason(thrown, Reason.CLOSED);
+        if (!isLogClosed && !failure.compareAndSet(null, thrown) && failure() != thrown)
+        {
+            failure().addSuppressed(thrown);
+        }
+        task.onError(isLogClosed ? null : thrown);
+    }
+
+    private void finish(final Task last)
+    {
+        try
+        {
+            stopped.complete(null);
+            last.onStopped();
+        }
+        finally
+        {
+            awaitCompletion();
+        }
+    }
+
+    /** Whether the caller is one of the loop's threads, which must not wait for the loop. */
+    public boolean isOwnThread()
+    {
+        return threads.contains(Thread.currentThread());
+    }
+
+    public boolean isStopped()
+    {
+        return stopped.isDone();
+    }
+
+    /** The first failure of any task; null if there is none. It is set before the loop has stopped. */
+    public Throwable failure()
+    {
+        return failure.get();
+    }
+
+    /** The application's future. */
+    public CompletableFuture<Void> completion()
+    {
+        return completion;
+    }
+
+    /** Waits for the stop, ignoring interrupts. Returns false if the timeout expired first. */
+    public boolean awaitStop(final long timeoutNs)
+    {
+        stopped.copy().completeOnTimeout(null, timeoutNs, TimeUnit.NANOSECONDS).join();
+        return isStopped();
+    }
+
+    /** Waits for the stop, ignoring interrupts, and then completes the application's future. */
+    public void awaitCompletion()
+    {
+        stopped.join();
+        if (failure() == null)
+        {
+            completion.complete(null);
+        }
+        else
+        {
+            completion.completeExceptionally(failure());
+        }
+    }
+}
