@@ -69,6 +69,7 @@ public final class ListenerLoop
         threads.forEach(Thread::start);
     }
 
+    @SuppressWarnings("try") // The resource only releases the task.
     private void run(final Task task)
     {
         try (AutoCloseable unused = task::release)

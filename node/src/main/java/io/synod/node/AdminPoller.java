@@ -41,7 +41,7 @@ sealed interface AdminPoller extends AutoCloseable
             {
                 throw new InterruptedException();
             }
-            final CompletableFuture<Void> over = futures.call(call);
+            final CompletableFuture<Void> over = futures.client().call(call);
             try
             {
                 over.get();

@@ -17,8 +17,11 @@ import io.synod.Querier;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.annotation.Internal;
+import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.Outcome;
+import io.synod.client.futures.Request;
+import io.synod.client.futures.RequestQueue;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
 import io.synod.transport.keys.Party.Right;
@@ -50,9 +53,18 @@ public abstract class FutureLog implements OrderedLog
         return access().futures();
     }
 
-    private void require(final Right right)
+    /** Throws if this process may not append. */
+    private RequestQueue commands()
     {
-        access().require(right);
+        access().require(Right.APPEND);
+        return futures().client().commands();
+    }
+
+    /** Throws if this process may not read. */
+    private RequestQueue queries()
+    {
+        access().require(Right.READ);
+        return futures().client().queries();
     }
 
     /** Throws if this process may not read the log. */
@@ -70,13 +82,15 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public Appender newSubmitter()
     {
-        return access().newSubmitter();
+        access().require(Right.APPEND);
+        return access().newClient().asSubmitter();
     }
 
     @Override
     public Querier newQuerier()
     {
-        return access().newQuerier();
+        access().require(Right.READ);
+        return new RemoteQuerier(access().newClient().tended());
     }
 
     @Override
@@ -115,28 +129,25 @@ public abstract class FutureLog implements OrderedLog
     {
         // The members would silently drop the request of a client that may not read the log.
         starts();
-        return futures().endSequence();
+        return futures().client().endSequence();
     }
 
     @Override
     public CompletableFuture<Long> append(final byte[] command) throws InterruptedException
     {
-        require(Right.APPEND);
-        return futures().commands().add(command, Outcome.SEQUENCE);
+        return commands().add(Request.command(command, Outcome.SEQUENCE));
     }
 
     @Override
     public CompletableFuture<Long> appendAll(final List<byte[]> commands) throws InterruptedException
     {
-        require(Right.APPEND);
-        return futures().appendAll(LogFutures.NO_NUMBER, commands);
+        return commands().add(Request.atomic(commands));
     }
 
     @Override
     public CompletableFuture<Long> appendAllAsync(final List<byte[]> commands)
     {
-        require(Right.APPEND);
-        return futures().appendAllAsync(LogFutures.NO_NUMBER, commands);
+        return commands().tryAdd(Request.atomic(commands));
     }
 
     @Override
@@ -148,23 +159,20 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException
     {
-        require(Right.APPEND);
-        return futures().commands().add(command, Outcome.ANSWER);
+        return commands().add(Request.command(command, Outcome.ANSWER));
     }
 
     @Override
     public CompletableFuture<Void> submitWithoutAnswer(final byte[] command) throws InterruptedException
     {
-        require(Right.APPEND);
-        return futures().commands().add(command, Outcome.NOTHING);
+        return commands().add(Request.command(command, Outcome.NOTHING));
     }
 
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
         throws InterruptedException
     {
-        require(Right.READ);
-        return futures().query(query, consistency, Outcome.ANSWER);
+        return queries().add(Request.query(query, consistency, Outcome.ANSWER));
     }
 
     @Override
@@ -172,8 +180,7 @@ public abstract class FutureLog implements OrderedLog
         final byte[] command, final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
         throws InterruptedException
     {
-        require(Right.APPEND);
-        return futures().commands().add(command, new Outcome.Continued<>(next));
+        return commands().add(Request.command(command, Outcome.continued(next)));
     }
 
     @Override
@@ -183,28 +190,24 @@ public abstract class FutureLog implements OrderedLog
         final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
         throws InterruptedException
     {
-        require(Right.READ);
-        return futures().query(query, consistency, new Outcome.Continued<>(next));
+        return queries().add(Request.query(query, consistency, Outcome.continued(next)));
     }
 
     @Override
     public CompletableFuture<Long> appendAsync(final byte[] command)
     {
-        require(Right.APPEND);
-        return futures().commands().tryAdd(command, Outcome.SEQUENCE);
+        return commands().tryAdd(Request.command(command, Outcome.SEQUENCE));
     }
 
     @Override
     public CompletableFuture<byte[]> submitAsync(final byte[] command)
     {
-        require(Right.APPEND);
-        return futures().commands().tryAdd(command, Outcome.ANSWER);
+        return commands().tryAdd(Request.command(command, Outcome.ANSWER));
     }
 
     @Override
     public CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
     {
-        require(Right.READ);
-        return futures().queryAsync(query, consistency);
+        return queries().tryAdd(Request.query(query, consistency, Outcome.ANSWER));
     }
 }

@@ -11,7 +11,6 @@ import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
 import io.synod.Subscription;
 import io.synod.SynodException;
-import io.synod.client.aeron.PollingThreads;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.LoopPolling;
 import io.synod.client.logs.LogAccess;
@@ -26,7 +25,7 @@ import io.synod.handle.Handle;
 public final class LoopLog extends FutureLog
 {
     /** The handle through which the node closes this log. */
-    private final class Kept implements Handle
+    private final class NodeHandle implements Handle
     {
         @Override
         public boolean isHandling()
@@ -42,8 +41,7 @@ public final class LoopLog extends FutureLog
     }
 
     private final SynodNode node;
-    private final PollingThreads threads;
-    private final Handle kept = new Kept();
+    private final Handle handle = new NodeHandle();
     private final LoopPolling polling;
     private final Runnable wake;
     /** False if nothing can wake the loop for responses. The node's futures are then used instead. */
@@ -52,13 +50,12 @@ public final class LoopLog extends FutureLog
     private volatile boolean isClosed;
 
     /** Starts listening for responses. */
-    LoopLog(final SynodNode node, final ScheduledExecutorService loop, final PollingThreads threads)
+    private LoopLog(final SynodNode node, final ScheduledExecutorService loop)
     {
         this.node = node;
-        this.threads = threads;
         polling = new LoopPolling(loop);
         wake = polling::wake;
-        isNotified = threads.addListener(wake);
+        isNotified = node.threads.addListener(wake);
         futures = isNotified ? new LogFutures(node.access()::newClient, polling, this::refuseIfClosed) : node.futures();
         if (isNotified)
         {
@@ -68,11 +65,6 @@ public final class LoopLog extends FutureLog
         {
             polling.close();
         }
-    }
-
-    Handle kept()
-    {
-        return kept;
     }
 
     /**
@@ -86,7 +78,10 @@ public final class LoopLog extends FutureLog
      */
     public static OrderedLog on(final SynodNode node, final ScheduledExecutorService loop)
     {
-        return node.onLoop(loop);
+        node.connector.refuseIfEnded();
+        final LoopLog log = new LoopLog(node, loop);
+        node.connector.handles().keep(log.handle);
+        return log;
     }
 
     private void refuseIfClosed()
@@ -139,8 +134,8 @@ public final class LoopLog extends FutureLog
         {
             futures.close();
             futures.awaitCallbacks();
-            threads.removeListener(wake);
+            node.threads.removeListener(wake);
         }
-        access().connector().handles().remove(kept);
+        access().connector().handles().remove(handle);
     }
 }

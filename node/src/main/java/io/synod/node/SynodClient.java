@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import io.synod.NamedLogs;
-import io.synod.OrderedLog;
 import io.synod.client.Members;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.SharedChannels;
-import io.synod.client.logs.ClusterLogs;
-import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.LogConnector;
 import io.synod.runtime.JvmFlags;
 import io.synod.runtime.LibraryVersions;
@@ -21,17 +17,18 @@ import io.synod.transport.keys.KeyFile;
  * others. All threads of a client are daemon threads, so an open client does not keep the JVM alive; use {@link AtExit}
  * to close it on exit.
  */
-public final class SynodClient extends FutureLog
+public final class SynodClient extends MainLog
 {
     private final ClientConfig config;
-    private final LogConnector connector;
-    private final ClusterLogs logs;
-    /** Created on first use. */
-    private ClusterAdmin admin;
 
     private SynodClient(final ClientConfig config)
     {
+        super(newConnector(config), config.members().members());
         this.config = config;
+    }
+
+    private static LogConnector newConnector(final ClientConfig config)
+    {
         final LogConnector.Owner owner = new LogConnector.Owner("the client",
             KeyFile.partyOf(config.transport().keys()), config.times(), Members.NOBODY, config.maxCommandLength(),
             () -> null);
@@ -39,8 +36,7 @@ public final class SynodClient extends FutureLog
         final SharedChannels channels = new SharedChannels(
             config.transport(), config.members(), config.clientIdentity(), config.responseHost(), threads);
         channels.probeSilentMembers(config.clusterName());
-        connector = new LogConnector(owner, channels, () -> IdleMode.BACKOFF.newStrategy(threads));
-        logs = new ClusterLogs(connector, config.members().members(), NamedLog::new);
+        return new LogConnector(owner, channels, () -> IdleMode.BACKOFF.newStrategy(threads));
     }
 
     /**
@@ -69,58 +65,9 @@ public final class SynodClient extends FutureLog
     }
 
     @Override
-    LogAccess access()
+    ClientConfig clientConfig()
     {
-        return connector.main();
-    }
-
-    /**
-     * Returns an administration interface that shares the connection of {@link #append}, {@link #submit} and
-     * {@link #query}.
-     *
-     * @return the same instance on every call. It works until this client is closed, and closing it has no effect.
-     */
-    public synchronized ClusterAdmin admin()
-    {
-        connector.refuseIfEnded();
-        if (admin == null)
-        {
-            admin = new ClusterAdmin(config, futures());
-        }
-        return admin;
-    }
-
-    /** Returns the cluster's named logs, which need members with {@code namedLogs=true}. */
-    public NamedLogs logs()
-    {
-        return logs;
-    }
-
-    /**
-     * Returns a named log, like {@link NamedLogs#log}.
-     *
-     * @param name the log's name.
-     */
-    public OrderedLog log(final String name)
-    {
-        return logs.log(name);
-    }
-
-    /**
-     * Returns an administration interface for a named log: its replicas' status, its snapshots and its named
-     * subscriptions. Do not change the log's membership with it, because the cluster manages that.
-     *
-     * @param logName the log's name, which is looked up as by {@link NamedLogs#log}.
-     */
-    public ClusterAdmin admin(final String logName)
-    {
-        return ((NamedLog)logs.log(logName)).admin(config);
-    }
-
-    /** False once {@link #close} has begun. */
-    boolean isOpen()
-    {
-        return !connector.handles().isClosed();
+        return config;
     }
 
     /**

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,8 +16,6 @@ import org.agrona.CloseHelper;
 
 import io.synod.CommandHandler;
 import io.synod.MachineKind;
-import io.synod.NamedLogs;
-import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
@@ -27,9 +24,6 @@ import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.SharedChannels;
-import io.synod.client.logs.ClusterLogs;
-import io.synod.client.logs.LeaderWait;
-import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.LogConnector;
 import io.synod.client.logs.SubscriptionNames;
 import io.synod.failure.Reason;
@@ -63,7 +57,7 @@ import io.synod.transport.keys.Party;
  * Like a server, a node keeps the JVM alive until it is closed, even after {@code main} has returned or thrown. Use
  * {@link AtExit} to close it when the process is terminated.
  */
-public final class SynodNode extends FutureLog
+public final class SynodNode extends MainLog
 {
     private final NodeConfig config;
     private final ListenAddress listen;
@@ -73,32 +67,35 @@ public final class SynodNode extends FutureLog
     /** Null without the option {@code http}. */
     private final MemberPages pages;
     private final ClusterWatch watch;
-    private final PollingThreads threads;
-    private final LogConnector connector;
-    private final ClusterLogs logs;
+    final PollingThreads threads;
     private final List<Consumer<MetricVisitor>> addedMetrics = new CopyOnWriteArrayList<>();
     /** Null without the option {@code namedLogs}. */
     private volatile NodeCatalog catalog;
-    /** Created on first use. */
-    private ClusterAdmin admin;
 
-    private SynodNode(final NodeSetup setup, final NodeProcess process, final MemberPages pages)
+    private SynodNode(
+        final NodeSetup setup, final NodeProcess process, final PollingThreads threads, final MemberPages pages)
     {
+        super(newConnector(setup, process, threads), setup.config().members().members());
         this.pages = pages;
         watch = new ClusterWatch(this::clientConfig);
         this.setup = setup;
         config = setup.config();
         listen = setup.listenAddress();
         this.process = process;
-        threads = PollingThreads.ofNode(process.driver());
-        final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + config.memberId(), Party.MEMBER,
-            ClientTimes.defaults(), config.memberId(), config.limits().maxCommandLength(), process::fault);
-        final SharedChannels channels = SharedChannels.ofNode(
-            process.driver(), config.transport(), config.members(), listen, config.clientIdentity(), threads);
-        connector = new LogConnector(owner, channels, () -> config.idleMode().newStrategy(threads));
-        logs = new ClusterLogs(connector, config.members().members(), NamedLog::new);
+        this.threads = threads;
         process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures().onFault(process.fault()));
+    }
+
+    private static LogConnector newConnector(
+        final NodeSetup setup, final NodeProcess process, final PollingThreads threads)
+    {
+        final NodeConfig config = setup.config();
+        final LogConnector.Owner owner = new LogConnector.Owner("the node of member " + config.memberId(), Party.MEMBER,
+            ClientTimes.defaults(), config.memberId(), config.limits().maxCommandLength(), process::fault);
+        final SharedChannels channels = SharedChannels.ofNode(process.driver(), config.transport(), config.members(),
+            setup.listenAddress(), config.clientIdentity(), threads);
+        return new LogConnector(owner, channels, () -> config.idleMode().newStrategy(threads));
     }
 
     /**
@@ -173,7 +170,8 @@ public final class SynodNode extends FutureLog
         final SynodNode node;
         try
         {
-            node = new SynodNode(setup, NodeProcess.start(config.processConfig(setup), machine), pages);
+            final NodeProcess process = NodeProcess.start(config.processConfig(setup), machine);
+            node = new SynodNode(setup, process, PollingThreads.ofNode(process.driver()), pages);
         }
         catch (final Throwable ex)
         {
@@ -222,70 +220,12 @@ public final class SynodNode extends FutureLog
         return MemberPages.open(config.memberId(), config.clusterName(), setup.http(), hosts, setup.live().logLevel());
     }
 
-    /** As {@link LoopLog#on}. */
-    LoopLog onLoop(final ScheduledExecutorService loop)
-    {
-        connector.refuseIfEnded();
-        final LoopLog log = new LoopLog(this, loop, threads);
-        connector.handles().keep(log.kept());
-        return log;
-    }
-
     @Override
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);
         connector.handles().refuseIfClosed();
         return process.member().subscribe(fromSequence, handler);
-    }
-
-    @Override
-    LogAccess access()
-    {
-        return connector.main();
-    }
-
-    /**
-     * Returns an administration interface that shares the connection of {@link #append}, {@link #submit} and
-     * {@link #query}.
-     *
-     * @return the same instance on every call. It works until this node is closed, and closing it has no effect.
-     */
-    public synchronized ClusterAdmin admin()
-    {
-        connector.refuseIfEnded();
-        if (admin == null)
-        {
-            admin = new ClusterAdmin(clientConfig(), futures());
-        }
-        return admin;
-    }
-
-    /** Returns the cluster's named logs, which need members with {@code namedLogs=true}. */
-    public NamedLogs logs()
-    {
-        return logs;
-    }
-
-    /**
-     * Returns a named log, like {@link NamedLogs#log}.
-     *
-     * @param name the log's name.
-     */
-    public OrderedLog log(final String name)
-    {
-        return logs.log(name);
-    }
-
-    /**
-     * Returns an administration interface for a named log: its replicas' status, its snapshots and its named
-     * subscriptions. Do not change the log's membership with it, because the cluster manages that.
-     *
-     * @param logName the log's name, which is looked up as by {@link NamedLogs#log}.
-     */
-    public ClusterAdmin admin(final String logName)
-    {
-        return ((NamedLog)logs.log(logName)).admin(clientConfig());
     }
 
     /**
@@ -324,7 +264,7 @@ public final class SynodNode extends FutureLog
     @Override
     public boolean awaitLeader(final Duration timeout) throws InterruptedException
     {
-        return LeaderWait.await(this::leaderBallot, connector::refuseIfEnded, TimeUnit.NANOSECONDS.convert(timeout));
+        return connector.awaitLeader(this::leaderBallot, timeout);
     }
 
     /**
@@ -549,6 +489,7 @@ public final class SynodNode extends FutureLog
      *
      * @throws ConfigException if the node listens on all addresses, and there is currently no route to the members.
      */
+    @Override
     public ClientConfig clientConfig()
     {
         return ClientConfig.defaults(config.members().toString())

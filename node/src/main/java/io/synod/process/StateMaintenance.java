@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import io.synod.StateLimit;
 import io.synod.client.futures.LogFutures;
 import io.synod.client.futures.Outcome;
+import io.synod.client.futures.Request;
 import io.synod.member.metrics.Alarms;
 import io.synod.support.Daemon;
 import io.synod.transport.client.AlarmKind;
@@ -56,7 +57,7 @@ public final class StateMaintenance implements Runnable
     {
         try
         {
-            futures.commands().add(command, Outcome.NOTHING).join();
+            futures.client().commands().add(Request.command(command, Outcome.NOTHING)).join();
         }
         catch (final InterruptedException | IllegalStateException | CompletionException ex)
         {

@@ -23,36 +23,37 @@ final class AppendFuture<T> extends ExplainedFuture<T>
 {
     /** Only for waiting threads; it has no callbacks. The first outcome wins, even one set by the application. */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
-    private final Semaphore room;
+    private final Semaphore permits;
 
     /**
      * Creates the future of a command that holds a permit.
      *
-     * @param room      gets the permit back when the callbacks start, which also bounds the pending callbacks.
+     * @param permits      gets the permit back when the callbacks start, which also bounds the pending callbacks.
      * @param waitCause explains timeouts.
      */
-    AppendFuture(final Semaphore room, final Supplier<WaitCause> waitCause)
+    AppendFuture(final Semaphore permits, final Supplier<WaitCause> waitCause)
     {
         super(waitCause);
-        this.room = room;
+        this.permits = permits;
     }
 
-    /** Sets the result and wakes waiting threads, without running callbacks. */
-    void settle(final T value)
+    /** Sets the result, or the failure unless that is null, and wakes waiting threads. Runs no callbacks. */
+    void settle(final T value, final Throwable failure)
     {
-        outcome.complete(value);
-    }
-
-    /** Sets the failure and wakes waiting threads, without running callbacks. */
-    void settle(final Throwable reason)
-    {
-        outcome.completeExceptionally(reason);
+        if (failure == null)
+        {
+            outcome.complete(value);
+        }
+        else
+        {
+            outcome.completeExceptionally(failure);
+        }
     }
 
     /** Runs the callbacks. Call this once, after {@link #settle}. */
     void runCallbacks()
     {
-        room.release();
+        permits.release();
         final Throwable reason = failure();
         if (reason == null)
         {

@@ -18,9 +18,9 @@ interface Callbacks
     /**
      * Polls and runs callbacks to free capacity, if that is this thread's job.
      *
-     * @param hasRoom whether enough capacity is free.
+     * @param hasCapacity whether enough capacity is free.
      */
-    default void makeRoom(final BooleanSupplier hasRoom)
+    default void freeCapacity(final BooleanSupplier hasCapacity)
     {
         // By default, other threads poll and run the callbacks.
     }

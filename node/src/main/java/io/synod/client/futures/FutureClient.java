@@ -2,6 +2,9 @@
 package io.synod.client.futures;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -9,20 +12,29 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
+import io.synod.client.AdminRequests;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
+import io.synod.support.Causes;
+import io.synod.transport.client.StartFound;
 
-/** The connection that all futures of a log share, until a fault ends it. One thread polls it. */
-final class FutureClient implements Agent, AutoCloseable
+/**
+ * The connection that a log's commands, queries and administrative calls share, until a fault ends it. Any thread may
+ * add requests, and one thread polls. The client of log 0 also polls those of named logs and producers, its children.
+ */
+public final class FutureClient implements Agent, AutoCloseable
 {
+    private static final long END_LOOKUP_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final Supplier<RemoteClient> clients;
+    private final Callbacks callbacks;
     /** Separate queues, because a query may wait for a later command, which must not be blocked by it. */
-    final RequestQueue commands;
-    final RequestQueue queries;
+    private final RequestQueue commands;
+    private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
     /** Empty unless this is the client of log 0. */
-    private final ChildClients children = new ChildClients(this::wake);
+    final ChildClients children = new ChildClients(this::wake);
     private final Pollers.Polled polled;
     /** Null before the start, and while this is an idle child. */
     private volatile RemoteClient client;
@@ -41,6 +53,7 @@ final class FutureClient implements Agent, AutoCloseable
         final Callbacks callbacks)
     {
         this.clients = clients;
+        this.callbacks = callbacks;
         commands = new RequestQueue(callbacks, this::waitCause, this::wake);
         queries = new RequestQueue(callbacks, this::waitCause, this::wake);
         polled = start.apply(this);
@@ -51,9 +64,14 @@ final class FutureClient implements Agent, AutoCloseable
         polled.wake();
     }
 
-    ChildClients children()
+    public RequestQueue commands()
     {
-        return children;
+        return commands;
+    }
+
+    public RequestQueue queries()
+    {
+        return queries;
     }
 
     boolean isResting()
@@ -61,7 +79,7 @@ final class FutureClient implements Agent, AutoCloseable
         return isResting;
     }
 
-    WaitCause waitCause()
+    private WaitCause waitCause()
     {
         final RemoteClient started = client;
         return started == null ? WaitCause.CONNECTING : started.waitCause();
@@ -88,12 +106,44 @@ final class FutureClient implements Agent, AutoCloseable
         return commands.hasFailed() || polled.hasFailed();
     }
 
-    /** As {@link AdminQueue#add}. */
-    CompletableFuture<Void> call(final AdminCall call)
+    /** Runs an administrative call on the polling thread. Cancelling the future ends the call. */
+    public CompletableFuture<Void> call(final AdminCall call)
     {
         final CompletableFuture<Void> over = adminCalls.add(call);
         polled.wake();
         return over;
+    }
+
+    /**
+     * Runs a call for the application: the future's callbacks run like those of a command, and not on the polling
+     * thread. Completing the future ends the call.
+     *
+     * @param result returns the result when the call is over, or throws.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    <T> CompletableFuture<T> call(final AdminCall call, final Supplier<T> result)
+    {
+        final AppendFuture<T> future = new AppendFuture<>(new Semaphore(0), this::waitCause);
+        final CompletableFuture<Void> over = call(call);
+        future.whenComplete((value, failure) -> over.cancel(false));
+        over.thenApply(done -> result.get()).whenComplete((value, failure) ->
+        {
+            future.settle(value, Causes.unwrap(failure));
+            callbacks.add(future);
+            callbacks.wake();
+        });
+        return future;
+    }
+
+    /** Asks the leader for the sequence of the next command. */
+    public CompletableFuture<Long> endSequence()
+    {
+        final AtomicLong end = new AtomicLong();
+        return call(new AdminCall(
+            requests -> requests.ask(AdminRequests.LEADER, END_LOOKUP_INTERVAL_NS,
+                (outbox, nonce) -> outbox.sendAskStart(nonce, StartFound.END_OF_LOG, ""), StartFound.class,
+                (memberId, found) -> end.accumulateAndGet(found.sequence(), Math::max) != 0),
+            connection -> end.get() != 0), end::get);
     }
 
     /**

@@ -5,7 +5,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -20,10 +19,10 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ProducerDescriptor;
 
 /**
- * A producer, polled as one of the {@link ChildClients} of log 0. While it is idle, it has no connection and no
- * session.
+ * Implements {@link LogProducer}. It is polled as one of the {@link ChildClients} of log 0. While it is idle, it has no
+ * connection and no session.
  */
-final class FutureProducer implements LogProducer
+public final class FutureProducer implements LogProducer
 {
     private static final Pattern NAME = Pattern.compile("[!-~]{1," + MAX_NAME_LENGTH + "}");
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -31,10 +30,11 @@ final class FutureProducer implements LogProducer
     private final ProducerCore core;
     private final LogFutures futures;
     private volatile boolean isClosed;
-    /** An obstacle that fails the initial open; 0 if there is none. Used only by the polling thread. */
-    private long limit;
+    /** The {@link Appender} code of a limit that fails {@link #open}, or 0. Used only by the polling thread. */
+    private long limitReached;
 
-    FutureProducer(
+    /** The last two parameters are as for {@link LogFutures#newChild}. */
+    public FutureProducer(
         final String name,
         final ProducerOptions options,
         final LogFutures parent,
@@ -50,42 +50,36 @@ final class FutureProducer implements LogProducer
         futures = parent.newChild(() -> childClients.get().asProducer(core), lingerNs);
     }
 
-    /** Returns a future whose callbacks run like those of a command, and not on the I/O thread. */
-    CompletableFuture<LogProducer> open(final Callbacks callbacks)
+    /** Opens the first session. The producer is closed if that fails, or if the caller completes the future. */
+    public CompletableFuture<LogProducer> open()
     {
-        final FutureClient client = futures.client();
-        final AppendFuture<LogProducer> result = new AppendFuture<>(new Semaphore(0), client::waitCause);
-        final CompletableFuture<?> unusedClose = result.whenComplete((producer, failure) ->
+        final CompletableFuture<LogProducer> opened =
+            futures.client().call(new AdminCall(requests -> {}, this::isSettled), this::requireOpened);
+        final CompletableFuture<?> unused = opened.whenComplete((producer, failure) ->
         {
             if (producer != this)
             {
                 close();
             }
         });
-        final CompletableFuture<?> unusedResult = client.call(new AdminCall(requests -> {}, this::isSettled))
-            .whenComplete((done, ended) ->
-            {
-                final Throwable failure =
-                    ended != null ? ended : limit != 0 ? SynodException.of(limit) : core.failure();
-                if (failure == null)
-                {
-                    result.settle(this);
-                }
-                else
-                {
-                    result.settle(failure);
-                }
-                callbacks.add(result);
-                callbacks.wake();
-            });
-        return result;
+        return opened;
+    }
+
+    private LogProducer requireOpened()
+    {
+        final SynodException failure = limitReached != 0 ? SynodException.of(limitReached) : core.failure();
+        if (failure != null)
+        {
+            throw failure;
+        }
+        return this;
     }
 
     private boolean isSettled(final RemoteClient client)
     {
         final long obstacle = core.hasOpened() ? 0 : client.obstacle();
-        limit = obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT ? obstacle : 0;
-        return core.hasOpened() || core.failure() != null || limit != 0;
+        limitReached = obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT ? obstacle : 0;
+        return core.hasOpened() || core.failure() != null || limitReached != 0;
     }
 
     @Override
@@ -115,37 +109,32 @@ final class FutureProducer implements LogProducer
     @Override
     public CompletableFuture<Long> append(final long number, final byte[] command) throws InterruptedException
     {
-        final Commands commands = Commands.of(checked(number), command);
-        if (isClosed)
-        {
-            return closed();
-        }
-        final RequestQueue queue = futures.commands();
-        return queue.add(queue.newRequest(commands));
+        checkNumber(number);
+        final Request<Long> request = Request.command(command, Outcome.SEQUENCE).numbered(number);
+        return isClosed ? closed() : futures.client().commands().add(request);
     }
 
     @Override
     public CompletableFuture<Long> appendAll(final long firstNumber, final List<byte[]> commands)
         throws InterruptedException
     {
-        checked(firstNumber);
-        return isClosed ? closed() : futures.appendAll(firstNumber, commands);
+        checkNumber(firstNumber);
+        return isClosed ? closed() : futures.client().commands().add(Request.atomic(commands).numbered(firstNumber));
     }
 
     @Override
     public CompletableFuture<Long> appendAllAsync(final long firstNumber, final List<byte[]> commands)
     {
-        checked(firstNumber);
-        return isClosed ? closed() : futures.appendAllAsync(firstNumber, commands);
+        checkNumber(firstNumber);
+        return isClosed ? closed() : futures.client().commands().tryAdd(Request.atomic(commands).numbered(firstNumber));
     }
 
-    private static long checked(final long number)
+    private static void checkNumber(final long number)
     {
         if (number < 1 || number > ProducerDescriptor.MAX_NUMBER)
         {
             throw new IllegalArgumentException("a producer's number must be from 1 to 2^62, but is " + number);
         }
-        return number;
     }
 
     private CompletableFuture<Long> closed()

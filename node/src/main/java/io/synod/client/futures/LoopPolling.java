@@ -145,9 +145,9 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
 
     /** Polls in place, so that the loop accepts no new requests from its own clients meanwhile. */
     @Override
-    public void makeRoom(final BooleanSupplier hasRoom)
+    public void freeCapacity(final BooleanSupplier hasCapacity)
     {
-        while (!isClosed && !isWorking && !hasRoom.getAsBoolean())
+        while (!isClosed && !isWorking && !hasCapacity.getAsBoolean())
         {
             if (work() == 0)
             {

@@ -1,100 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
- * What the future of a request completes with.
+ * What the future of a request completes with. Exactly one of the three functions is set.
  *
- * @param <T> a sequence, an answer, or a value that the application derives from the answer.
+ * @param ofAck    derives the result from the command's sequence, without waiting for the state machine's answer.
+ * @param ofAnswer derives the result from the state machine's answer.
+ * @param next     the application's continuation. It gets the answer or the failure, and null for the other.
+ * @param <T>      the type of the result.
  */
-public interface Outcome<T>
+public record Outcome<T>(
+    LongFunction<T> ofAck,
+    Function<byte[], T> ofAnswer,
+    BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
 {
-    /** The sequence of the command. */
-    Outcome<Long> SEQUENCE = new Outcome<>()
+    public static final Outcome<Long> SEQUENCE = new Outcome<>(Long::valueOf, null, null);
+    /** No value: it is enough to know that the command is in the log. */
+    public static final Outcome<Void> NOTHING = new Outcome<>(sequence -> null, null, null);
+    public static final Outcome<byte[]> ANSWER = new Outcome<>(null, answer -> answer, null);
+
+    public static <T> Outcome<T> continued(final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
     {
-        @Override
-        public Long ofAck(final long sequence)
-        {
-            return sequence;
-        }
-    };
-
-    /** Nothing: it is enough to know that the command is in the log. */
-    Outcome<Void> NOTHING = new Outcome<>()
-    {
-    };
-
-    /** The state machine's answer. */
-    Outcome<byte[]> ANSWER = new Outcome<>()
-    {
-        @Override
-        public boolean isAnswer()
-        {
-            return true;
-        }
-
-        @Override
-        public byte[] ofAnswer(final byte[] answer)
-        {
-            return answer;
-        }
-    };
-
-    /**
-     * A value that the application derives from the answer or the failure.
-     *
-     * @param next gets either the answer or the failure; the other argument is null.
-     */
-    record Continued<T>(BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next) implements Outcome<T>
-    {
-        @Override
-        public boolean isAnswer()
-        {
-            return true;
-        }
-
-        @Override
-        public CompletionStage<T> goOn(final byte[] answer, final Throwable reason)
-        {
-            try
-            {
-                return next.apply(answer, reason);
-            }
-            catch (final Throwable ex)
-            {
-                return CompletableFuture.failedFuture(ex);
-            }
-        }
+        return new Outcome<>(null, null, next);
     }
 
-    /** Whether the future waits for the answer of the state machine, and not only for the acknowledgement. */
-    default boolean isAnswer()
+    /** Whether the future waits for the state machine's answer, and not only for the acknowledgement. */
+    boolean isAnswer()
     {
-        return false;
+        return ofAck == null;
     }
 
-    /** The result for an acknowledged command whose answer is not awaited. */
-    default T ofAck(final long sequence)
+    boolean isContinued()
     {
-        return null;
-    }
-
-    /** The result for the state machine's answer, if there is no continuation. */
-    default T ofAnswer(final byte[] answer)
-    {
-        return null;
-    }
-
-    /**
-     * Runs the continuation with the answer or the failure.
-     *
-     * @return the stage that the future now waits for; null if there is no continuation.
-     */
-    default CompletionStage<T> goOn(final byte[] answer, final Throwable reason)
-    {
-        return null;
+        return ofAck == null && ofAnswer == null;
     }
 }

@@ -1,31 +1,119 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.futures;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.ReplicatedStateMachine;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.protocol.CommandList;
 
 /**
- * A command or a query, with its future and the kind of its result.
+ * A command, an atomic append or a query, for a {@link RequestQueue}.
  *
- * @param count       as in {@link Commands}, like {@code number}; 1 for a query.
- * @param consistency the consistency of a query; null for a command.
- * @param <T>         a sequence or an answer.
+ * @param <T> the type of the result.
  */
-record Request<T>(
-    DirectBuffer bytes, int count, long number, Consistency consistency, Outcome<T> outcome, AppendFuture<T> future)
+public final class Request<T>
 {
+    /** The number of a command that has no producer. */
+    private static final long NO_NUMBER = 0;
+    /** No configuration allows a longer append, so it is rejected before it is copied. */
+    private static final long MAX_LENGTH = 1 << 28;
+
+    /** A {@link CommandList} if {@link #count} is above 1, and otherwise the command or query. */
+    DirectBuffer bytes;
+    int count = 1;
+    /** The producer's number of the first command. */
+    long number = NO_NUMBER;
+    /** Null for commands. */
+    Consistency consistency;
+    /** Not null if the request is too long for any cluster. It then has no bytes, and is never queued. */
+    TooLongException tooLong;
+    /** Set when the request is queued. */
+    AppendFuture<T> future;
+    final Outcome<T> outcome;
+
+    private Request(final Outcome<T> outcome)
+    {
+        this.outcome = outcome;
+    }
+
+    /** The command is not copied, so it must not be changed before the future is done. */
+    public static <T> Request<T> command(final byte[] command, final Outcome<T> outcome)
+    {
+        final Request<T> request = new Request<>(outcome);
+        request.bytes = new UnsafeBuffer(Objects.requireNonNull(command, "command must not be null"));
+        return request;
+    }
+
+    /** Copies a query. */
+    public static <T> Request<T> query(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
+    {
+        Objects.requireNonNull(consistency, "consistency must not be null");
+        if (query.length > ReplicatedStateMachine.Query.MAX_LENGTH)
+        {
+            return tooLong(outcome, "a query of " + query.length + " bytes is longer than " +
+                ReplicatedStateMachine.Query.MAX_LENGTH + ": shorten it, or submit it as a command");
+        }
+        final Request<T> request = command(query.clone(), outcome);
+        request.consistency = consistency;
+        return request;
+    }
+
+    /** Copies the commands of an atomic append. The result is the sequence of the first command. */
+    public static Request<Long> atomic(final List<byte[]> commands)
+    {
+        if (Objects.requireNonNull(commands, "commands must not be null").isEmpty())
+        {
+            throw new IllegalArgumentException("an atomic append needs at least one command");
+        }
+        long length = 0;
+        for (final byte[] command : commands)
+        {
+            length += Objects.requireNonNull(command, "a command must not be null").length;
+        }
+        if (commands.size() > OrderedLog.MAX_ATOMIC_COMMANDS || length > MAX_LENGTH)
+        {
+            return tooLong(Outcome.SEQUENCE, "an atomic append of " + commands.size() + " commands and " + length +
+                " bytes exceeds " + OrderedLog.MAX_ATOMIC_COMMANDS + " commands or limits.maxCommandLength: split it");
+        }
+        final Request<Long> request = new Request<>(Outcome.SEQUENCE);
+        request.count = commands.size();
+        request.bytes = request.count == 1 ?
+            new UnsafeBuffer(commands.get(0).clone()) : CommandList.of(commands.toArray(byte[][]::new));
+        return request;
+    }
+
+    private static <T> Request<T> tooLong(final Outcome<T> outcome, final String message)
+    {
+        final Request<T> request = new Request<>(outcome);
+        request.tooLong = new TooLongException(message);
+        return request;
+    }
+
+    /** Makes this a producer's request. */
+    Request<T> numbered(final long firstNumber)
+    {
+        number = firstNumber;
+        return this;
+    }
+
     /** Returns the request id, or a code of {@link io.synod.Appender}. */
+    @SuppressWarnings("ReferenceEquality") // There is only one such outcome.
     long send(final RemoteClient client)
     {
         if (consistency != null)
         {
             return client.ask(bytes, 0, bytes.capacity(), consistency);
         }
-        if (count > 1 || number != Commands.NO_NUMBER)
+        if (count > 1 || number != NO_NUMBER)
         {
             return client.offerAll(number, bytes, count);
         }
@@ -35,34 +123,34 @@ record Request<T>(
 
     void onAck(final long sequence)
     {
-        future.settle(outcome.ofAck(sequence));
+        future.settle(outcome.ofAck().apply(sequence), null);
     }
 
     /**
      * Settles the future, unless the application has a continuation.
      *
-     * @param reason why there is no answer; null if there is one.
+     * @param failure why there is no answer; null if there is one.
      * @return the stage that the future now waits for; null if it is settled.
      */
-    CompletionStage<T> onAnswer(final byte[] answer, final Throwable reason)
+    CompletionStage<T> onAnswer(final byte[] answer, final Throwable failure)
     {
-        final CompletionStage<T> rest = outcome.goOn(answer, reason);
+        final CompletionStage<T> rest = outcome.isContinued() ? runContinuation(answer, failure) : null;
         if (rest == null)
         {
-            settle(reason == null ? outcome.ofAnswer(answer) : null, reason);
+            future.settle(outcome.ofAnswer() == null ? null : outcome.ofAnswer().apply(answer), failure);
         }
         return rest;
     }
 
-    void settle(final T value, final Throwable reason)
+    private CompletionStage<T> runContinuation(final byte[] answer, final Throwable failure)
     {
-        if (reason == null)
+        try
         {
-            future.settle(value);
+            return outcome.next().apply(answer, failure);
         }
-        else
+        catch (final Throwable ex)
         {
-            future.settle(reason);
+            return CompletableFuture.failedFuture(ex);
         }
     }
 }

@@ -2,7 +2,6 @@
 package io.synod.client.futures;
 
 import java.util.Iterator;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,13 +14,11 @@ import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
-import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.UnknownOutcomeException;
@@ -44,11 +41,11 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private static final long BETWEEN_TRIES_NS = 10_000_000L;
 
     /** A permit for each request that may wait. */
-    private static final class Room extends Semaphore
+    private static final class Permits extends Semaphore
     {
         private static final long serialVersionUID = 1;
 
-        private Room()
+        private Permits()
         {
             super(MAX_WAITING);
         }
@@ -64,7 +61,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private final Supplier<WaitCause> waitCause;
     private final Runnable wakePoller;
     private final Queue<Request<?>> added = new ConcurrentLinkedQueue<>();
-    private final Room room = new Room();
+    private final Permits permits = new Permits();
     /** The fault that closed this queue; null if there was none. */
     private volatile Throwable fault;
     private volatile boolean isClosed;
@@ -78,12 +75,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /** The request that was removed from the queue, but not sent yet. */
     private Request<?> next;
 
-    /**
-     * Creates an empty queue.
-     *
-     * @param callbacks runs the callbacks of the futures.
-     * @param waitCause explains timeouts.
-     */
+    /** {@code waitCause} explains timeouts, and {@code wakePoller} wakes the thread that sends the requests. */
     RequestQueue(final Callbacks callbacks, final Supplier<WaitCause> waitCause, final Runnable wakePoller)
     {
         this.wakePoller = wakePoller;
@@ -94,63 +86,47 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     // Called by any thread.
 
     /**
-     * Adds a command. Blocks while the queue is full.
+     * Adds a request. Blocks while the queue is full.
      *
-     * @param command must not be changed before the future is done.
      * @return completed with the outcome; or fails with {@link UnknownOutcomeException}, with
      * {@link IllegalArgumentException} if it is too long, or with {@link IllegalStateException} if it was not sent.
      */
-    public <T> CompletableFuture<T> add(final byte[] command, final Outcome<T> outcome) throws InterruptedException
+    public <T> CompletableFuture<T> add(final Request<T> request) throws InterruptedException
     {
-        return add(newRequest(command, null, outcome));
-    }
-
-    /** As {@link #add(byte[], Outcome)}, but fails with a {@link RejectedExecutionException} if the queue is full. */
-    public <T> CompletableFuture<T> tryAdd(final byte[] command, final Outcome<T> outcome)
-    {
-        return tryAdd(newRequest(command, null, outcome));
-    }
-
-    <T> CompletableFuture<T> add(final Request<T> request) throws InterruptedException
-    {
-        if (!room.tryAcquire())
+        if (request.tooLong != null)
+        {
+            return CompletableFuture.failedFuture(request.tooLong);
+        }
+        if (!permits.tryAcquire())
         {
             // Only a caller that has to block can be interrupted.
-            awaitRoom();
+            awaitPermit();
         }
         return enqueue(request);
     }
 
-    <T> CompletableFuture<T> tryAdd(final Request<T> request)
+    /** As {@link #add}, but fails with a {@link RejectedExecutionException} if the queue is full. */
+    public <T> CompletableFuture<T> tryAdd(final Request<T> request)
     {
-        return room.tryAcquire() ? enqueue(request) : CompletableFuture.failedFuture(new BackPressureException(
+        if (request.tooLong != null)
+        {
+            return CompletableFuture.failedFuture(request.tooLong);
+        }
+        return permits.tryAcquire() ? enqueue(request) : CompletableFuture.failedFuture(new BackPressureException(
             "nothing was sent: " + MAX_WAITING +
             " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
     }
 
-    /** The consistency is null for a command. */
-    <T> Request<T> newRequest(final byte[] bytes, final Consistency consistency, final Outcome<T> outcome)
-    {
-        return new Request<>(new UnsafeBuffer(Objects.requireNonNull(bytes, "command must not be null")), 1,
-            Commands.NO_NUMBER, consistency, outcome, new AppendFuture<>(room, waitCause));
-    }
-
-    /** A request for an atomic append or a producer's commands. Its future completes with the first sequence. */
-    Request<Long> newRequest(final Commands commands)
-    {
-        return new Request<>(commands.bytes(), commands.count(), commands.number(), null, Outcome.SEQUENCE,
-            new AppendFuture<>(room, waitCause));
-    }
-
     private <T> CompletableFuture<T> enqueue(final Request<T> request)
     {
+        request.future = new AppendFuture<>(permits, waitCause);
         added.add(request);
         wakePoller.run();
         if (isClosed)
         {
             failAdded(notSent());
         }
-        return request.future();
+        return request.future;
     }
 
     private boolean isPolling()
@@ -158,16 +134,16 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         return Thread.currentThread() == poller;
     }
 
-    private void awaitRoom() throws InterruptedException
+    private void awaitPermit() throws InterruptedException
     {
         if (!callbacks.isInside() && !isPolling())
         {
-            room.acquire();
+            permits.acquire();
             return;
         }
-        callbacks.makeRoom(() -> isClosed || room.availablePermits() > 0);
+        callbacks.freeCapacity(() -> isClosed || permits.availablePermits() > 0);
         // Neither a callback nor the polling thread may block for a permit, because only they release permits.
-        room.overdraw();
+        permits.overdraw();
     }
 
     /**
@@ -259,15 +235,15 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         final CompletionStage<T> rest = request.onAnswer(answer, reason);
         if (rest == null)
         {
-            callbacks.add(request.future());
+            callbacks.add(request.future);
             return;
         }
         rest.whenComplete((value, failure) ->
         {
             // Wrapped as CompletableFuture wraps the failure of an upstream stage.
-            request.settle(value, failure == null || failure instanceof CompletionException ?
+            request.future.settle(value, failure == null || failure instanceof CompletionException ?
                 failure : new CompletionException(failure));
-            callbacks.add(request.future());
+            callbacks.add(request.future);
             if (!isPolling())
             {
                 callbacks.wake();
@@ -348,8 +324,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
         if (requestId == ProducerCore.DUPLICATE)
         {
-            next.onAck(client.core().producer().sequenceOf(next.number()));
-            callbacks.add(next.future());
+            next.onAck(client.core().producer().sequenceOf(next.number));
+            callbacks.add(next.future);
             hasSettled = true;
             return true;
         }
@@ -375,27 +351,27 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
         if (code == ProducerCore.FAILED || code == ProducerCore.OUT_OF_ORDER || code == ProducerCore.NO_HISTORY)
         {
-            return client.core().producer().explain(code, request.number(), request.count(), inFlight);
+            return client.core().producer().explain(code, request.number, request.count, inFlight);
         }
         return null;
     }
 
     private RuntimeException tooLong(final Request<?> request)
     {
-        if (request.count() > 1 && request.bytes().capacity() + request.count() *
+        if (request.count > 1 && request.bytes.capacity() + request.count *
             (long)(OrderedLog.ATOMIC_COMMAND_OVERHEAD - CommandList.HEAD_LENGTH) <= client.maxCommandLength())
         {
-            return new TooLongException("the state machine's rejections of an atomic append of " + request.count() +
+            return new TooLongException("the state machine's rejections of an atomic append of " + request.count +
                 " commands do not fit into one entry: split it to see why they are rejected");
         }
-        if (request.count() > 1)
+        if (request.count > 1)
         {
-            return new TooLongException("an atomic append of " + request.count() + " commands has " +
-                (request.bytes().capacity() - request.count() * CommandList.HEAD_LENGTH) + " bytes. With " +
+            return new TooLongException("an atomic append of " + request.count + " commands has " +
+                (request.bytes.capacity() - request.count * CommandList.HEAD_LENGTH) + " bytes. With " +
                 OrderedLog.ATOMIC_COMMAND_OVERHEAD + " more for each command, that exceeds maxCommandLength=" +
                 client.maxCommandLength() + ": split it, or raise limits.maxCommandLength");
         }
-        return new TooLongException("a command of " + request.bytes().capacity() +
+        return new TooLongException("a command of " + request.bytes.capacity() +
             " bytes is longer than maxCommandLength=" + client.maxCommandLength() + ": " +
             Appender.describe(Appender.TOO_LONG));
     }
@@ -432,7 +408,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             while (left.hasNext())
             {
                 final Request<?> request = left.next();
-                fail(request, request.consistency() == null ?
+                fail(request, request.consistency == null ?
                     unknown(Reason.UNKNOWN_OUTCOME, "the appender was closed before this command was acknowledged") :
                     unknown(fault == null ? Reason.CLOSED : Reason.FAULTED,
                         "the connection was closed before this query was answered"));
@@ -450,10 +426,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     public void onAck(final long requestId, final long sequence, final Acknowledged durability)
     {
         final Request<?> request = sent.get(requestId);
-        if (request != null && !request.outcome().isAnswer())
+        if (request != null && !request.outcome.isAnswer())
         {
             request.onAck(sequence);
-            callbacks.add(request.future());
+            callbacks.add(request.future);
             onSettled(requestId);
         }
     }
@@ -463,7 +439,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
     {
         final Request<?> request = sent.get(requestId);
-        if (request != null && request.outcome().isAnswer())
+        if (request != null && request.outcome.isAnswer())
         {
             final byte[] answer = new byte[length];
             buffer.getBytes(offset, answer);

@@ -13,8 +13,9 @@ import io.synod.SynodException;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogLink;
 import io.synod.client.aeron.LogRoute;
-import io.synod.client.futures.LogFutures;
+import io.synod.client.futures.FutureClient;
 import io.synod.client.futures.Outcome;
+import io.synod.client.futures.Request;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
@@ -39,23 +40,23 @@ final class CatalogConnection implements CatalogLink
     @Override
     public CompletableFuture<byte[]> submit(final byte[] command)
     {
-        return send(futures -> futures.commands().tryAdd(command, Outcome.ANSWER));
+        return send(client -> client.commands().tryAdd(Request.command(command, Outcome.ANSWER)));
     }
 
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
     {
-        return send(futures -> futures.queryAsync(query, consistency));
+        return send(client -> client.queries().tryAdd(Request.query(query, consistency, Outcome.ANSWER)));
     }
 
     /** The rights to append and to read do not apply: the catalog checks each request itself. */
-    private CompletableFuture<byte[]> send(final Function<LogFutures, CompletableFuture<byte[]>> request)
+    private CompletableFuture<byte[]> send(final Function<FutureClient, CompletableFuture<byte[]>> request)
     {
         try
         {
             connector.refuseIfEnded();
             connector.owner.party().requireNamedLogs();
-            return request.apply(log().futures());
+            return request.apply(log().futures().client());
         }
         catch (final SynodException | ConfigException ex)
         {

@@ -9,7 +9,6 @@ import io.synod.CommandHandler;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
-import io.synod.Querier;
 import io.synod.Subscription;
 import io.synod.client.AdminRequests;
 import io.synod.client.Members;
@@ -17,8 +16,8 @@ import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.ClientConnection;
 import io.synod.client.aeron.NamedSubscription;
 import io.synod.client.aeron.RemoteClient;
-import io.synod.client.aeron.RemoteQuerier;
 import io.synod.client.aeron.RemoteSubscription;
+import io.synod.client.futures.FutureProducer;
 import io.synod.client.futures.LogFutures;
 import io.synod.handle.Handle;
 import io.synod.transport.keys.Party;
@@ -89,24 +88,18 @@ public sealed class LogAccess permits NamedLogAccess
         return newClient().asAppender();
     }
 
-    public Appender newSubmitter()
-    {
-        require(Right.APPEND);
-        return newClient().asSubmitter();
-    }
-
-    public Querier newQuerier()
-    {
-        require(Right.READ);
-        return new RemoteQuerier(newClient().tended());
-    }
-
     public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
     {
         require(Right.APPEND);
         connector.refuseIfEnded();
-        return connector.futures.openProducer(
-            name, options, () -> connector.newClient(connect().carried()), LogConnector.LINGER_NS);
+        return new FutureProducer(name, options, connector.futures, this::newChildClient, LogConnector.LINGER_NS)
+            .open();
+    }
+
+    /** Opens a connection for futures, which the I/O thread of log 0 polls together with its own. */
+    RemoteClient newChildClient()
+    {
+        return connector.newClient(connect().carried());
     }
 
     /** Opens subscriptions on {@code log} whose start has to be looked up. Throws if the log may not be read. */
@@ -134,7 +127,8 @@ public sealed class LogAccess permits NamedLogAccess
     public Subscription subscribe(
         final OrderedLog log, final String name, final long fromSequence, final CommandHandler handler)
     {
-        SubscriptionNames.check(name, fromSequence);
+        SubscriptionNames.check(name);
+        SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
         return connector.handles.keep(new NamedSubscription(connectHandle(), connector.owner.times(), name,
             fromSequence, from -> log.subscribe(from, handler),
@@ -151,6 +145,6 @@ public sealed class LogAccess permits NamedLogAccess
     public CompletableFuture<Void> call(final AdminCall call)
     {
         connector.refuseIfEnded();
-        return futures().call(call);
+        return futures().client().call(call);
     }
 }

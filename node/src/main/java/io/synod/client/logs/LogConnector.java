@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.logs;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.concurrent.IdleStrategy;
@@ -22,6 +24,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
+import io.synod.protocol.Ballot;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.keys.Party;
@@ -91,6 +94,24 @@ public final class LogConnector
             connection, owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault()));
     }
 
+    /** Waits until {@code leaderBallot} is not {@link Ballot#NONE}. Returns false if the timeout expires first. */
+    public boolean awaitLeader(final LongSupplier leaderBallot, final Duration timeout) throws InterruptedException
+    {
+        final long timeoutNs = TimeUnit.NANOSECONDS.convert(timeout);
+        final long startNs = System.nanoTime();
+        refuseIfEnded();
+        while (leaderBallot.getAsLong() == Ballot.NONE)
+        {
+            if (System.nanoTime() - startNs >= timeoutNs)
+            {
+                return false;
+            }
+            TimeUnit.MILLISECONDS.sleep(1);
+            refuseIfEnded();
+        }
+        return true;
+    }
+
     /** Throws if the client or node is closed, or has stopped. */
     public void refuseIfEnded()
     {
@@ -119,7 +140,7 @@ public final class LogConnector
         final long startNs = System.nanoTime();
         try
         {
-            final CompletableFuture<Void> unused = futures.call(new AdminCall(
+            final CompletableFuture<Void> unused = futures.client().call(new AdminCall(
                 requests -> requests.ask(AdminRequests.ALL, SEARCH_NS, RequestOutbox::sendAskStatus,
                     MemberStatus.class, (memberId, status) ->
                     {

@@ -100,7 +100,7 @@ final class LogDescriber
 
     private CompletableFuture<Void> askNodes()
     {
-        return connector.futures.call(ask(nodes, waitedNs -> !nodes.isEmpty() &&
+        return connector.futures.client().call(ask(nodes, waitedNs -> !nodes.isEmpty() &&
             (areAllIn(nodes, union(status -> status.voters | status.learners())) ||
             (waitedNs >= LEAST_WAIT_NS && areAllIn(nodes, running())))));
     }

@@ -2,7 +2,6 @@
 package io.synod.client.logs;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
@@ -35,7 +34,7 @@ public final class NamedLogAccess extends LogAccess
         super(connector);
         this.machine = machine;
         this.route = route;
-        futures = connector.futures.newChild(() -> connector.newClient(connect().carried()), lingerNs);
+        futures = connector.futures.newChild(this::newChildClient, lingerNs);
     }
 
     public LogRoute route()
@@ -88,7 +87,7 @@ public final class NamedLogAccess extends LogAccess
     @Override
     ClientConnection connectHandle()
     {
-        connector.futures.connect();
+        connector.futures.client();
         return connect();
     }
 
@@ -124,8 +123,7 @@ public final class NamedLogAccess extends LogAccess
     {
         try (RemoteClient client = newClient())
         {
-            return LeaderWait.await(
-                () -> pollLeaderBallot(client), connector::refuseIfEnded, TimeUnit.NANOSECONDS.convert(timeout));
+            return connector.awaitLeader(() -> pollLeaderBallot(client), timeout);
         }
     }
 

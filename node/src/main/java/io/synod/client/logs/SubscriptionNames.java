@@ -10,12 +10,6 @@ public final class SubscriptionNames
     {
     }
 
-    static void check(final String name, final long fromSequence)
-    {
-        check(name);
-        check(fromSequence);
-    }
-
     public static void check(final long fromSequence)
     {
         if (fromSequence < 1)

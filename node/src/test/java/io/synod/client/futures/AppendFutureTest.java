@@ -25,7 +25,7 @@ final class AppendFutureTest
     void tellsItsSequenceBeforeCallbacksRun() throws Exception
     {
         assertThrows(IllegalStateException.class, future::resultNow);
-        future.settle(5L);
+        future.settle(5L, null);
 
         assertTrue(future.isDone());
         assertEquals(5, future.get());
@@ -44,7 +44,7 @@ final class AppendFutureTest
     void tellsItsFailureBeforeCallbacksRun()
     {
         final Throwable reason = new IllegalStateException("as of a log that was closed");
-        future.settle(reason);
+        future.settle(null, reason);
 
         assertSame(reason, assertThrows(ExecutionException.class, future::get).getCause());
         assertSame(reason, future.exceptionNow());

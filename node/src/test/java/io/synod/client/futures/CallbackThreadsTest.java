@@ -27,7 +27,7 @@ final class CallbackThreadsTest
     private AppendFuture<Long> settled(final long sequence)
     {
         final AppendFuture<Long> future = new AppendFuture<>(room, () -> WaitCause.NONE);
-        future.settle(sequence);
+        future.settle(sequence, null);
         return future;
     }
 

@@ -35,7 +35,8 @@ final class LogFuturesTest
         final RuntimeException fault = new IllegalStateException("the state machine threw");
         try (LogFutures futures = new LogFutures(this::connect, YieldingIdleStrategy::new, () -> {}))
         {
-            final CompletableFuture<Long> waiting = futures.commands().add(new byte[1], Outcome.SEQUENCE);
+            final CompletableFuture<Long> waiting =
+                futures.client().commands().add(Request.command(new byte[1], Outcome.SEQUENCE));
             connecting.await();
 
             futures.onFault(fault);

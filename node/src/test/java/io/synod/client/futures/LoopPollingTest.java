@@ -26,7 +26,7 @@ final class LoopPollingTest
         {
             final LoopPolling polling = new LoopPolling(loop);
             final CountDownLatch waiting = new CountDownLatch(1);
-            final CompletableFuture<Void> freed = CompletableFuture.runAsync(() -> polling.makeRoom(() ->
+            final CompletableFuture<Void> freed = CompletableFuture.runAsync(() -> polling.freeCapacity(() ->
             {
                 waiting.countDown();
                 return false;

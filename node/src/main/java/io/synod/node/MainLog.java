@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.node;
+
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.client.logs.ClusterLogs;
+import io.synod.client.logs.LogAccess;
+import io.synod.client.logs.LogConnector;
+
+/** What nodes and clients have in common: each is the cluster's main log, and leads to its named logs. */
+public abstract class MainLog extends FutureLog
+{
+    final LogConnector connector;
+    final ClusterLogs logs;
+    /** Created on first use. */
+    private ClusterAdmin admin;
+
+    MainLog(final LogConnector connector, final long members)
+    {
+        this.connector = connector;
+        logs = new ClusterLogs(connector, members, NamedLog::new);
+    }
+
+    abstract ClientConfig clientConfig();
+
+    @Override
+    LogAccess access()
+    {
+        return connector.main();
+    }
+
+    /**
+     * Returns an administration interface that shares the connection of {@link #append}, {@link #submit} and
+     * {@link #query}.
+     *
+     * @return the same instance on every call. It works until this node or client is closed, and closing it has no
+     *         effect.
+     */
+    public synchronized ClusterAdmin admin()
+    {
+        connector.refuseIfEnded();
+        if (admin == null)
+        {
+            admin = new ClusterAdmin(clientConfig(), futures());
+        }
+        return admin;
+    }
+
+    /** Returns the cluster's named logs, which need members with {@code namedLogs=true}. */
+    public NamedLogs logs()
+    {
+        return logs;
+    }
+
+    /**
+     * Returns a named log, like {@link NamedLogs#log}.
+     *
+     * @param name the log's name.
+     */
+    public OrderedLog log(final String name)
+    {
+        return logs.log(name);
+    }
+
+    /**
+     * Returns an administration interface for a named log: its replicas' status, its snapshots and its named
+     * subscriptions. Do not change the log's membership with it, because the cluster manages that.
+     *
+     * @param logName the log's name, which is looked up as by {@link NamedLogs#log}.
+     */
+    public ClusterAdmin admin(final String logName)
+    {
+        return ((NamedLog)logs.log(logName)).admin(clientConfig());
+    }
+}
