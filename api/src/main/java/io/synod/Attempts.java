@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /**
  * Applies an {@link ErrorPolicy} to one log or partition. Later records wait for a failed record, so at most one is
@@ -85,10 +85,11 @@ public final class Attempts
         this.reports = reports;
     }
 
-    /** Returns whether a failure stops the whole listener under every policy. */
+    /** Returns whether a failure is unrelated to the record, and so stops the whole listener under every policy. */
     public static boolean isFatal(final Throwable thrown)
     {
-        return ErrorPolicy.isFatal(thrown);
+        return thrown instanceof Error || ErrorPolicy.causesOf(thrown)
+            .anyMatch(cause -> cause instanceof InterruptedException || Causes.hasReason(cause, Reason.CLOSED));
     }
 
     /** Returns whether the next record has failed at least once. */
@@ -245,7 +246,7 @@ public final class Attempts
 
     private Step onSendFailed(final Throwable rejection, final long nowNs)
     {
-        final Reason reason = SynodException.failureOf(rejection).map(SynodFailure::reason).orElse(Reason.FAULTED);
+        final Reason reason = Causes.reasonOf(rejection);
         final SynodException unsent = new SynodException(reason, "cannot send the dead letter of " +
             origin.describe(failed.sequence()) + ": " + rejection + ". The record failed with " + failed.cause(),
             rejection);

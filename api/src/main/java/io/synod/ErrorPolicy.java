@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.synod.annotation.Internal;
-import io.synod.failure.Reason;
 
 /**
  * What a listener does if its handler throws, or a record cannot be decoded. It applies to logs and topics alike. The
@@ -176,14 +175,7 @@ public final class ErrorPolicy
         return overflows ? maxBackoff.toNanos() : Math.min(firstNs << (attempts - 1), maxBackoff.toNanos());
     }
 
-    /** Whether the failure is unrelated to the record, which must therefore not be skipped. */
-    static boolean isFatal(final Throwable thrown)
-    {
-        return thrown instanceof Error || causesOf(thrown).anyMatch(cause -> cause instanceof InterruptedException ||
-            SynodException.failureOf(cause).filter(failure -> failure.reason() == Reason.CLOSED).isPresent());
-    }
-
-    private static Stream<Throwable> causesOf(final Throwable thrown)
+    static Stream<Throwable> causesOf(final Throwable thrown)
     {
         return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }

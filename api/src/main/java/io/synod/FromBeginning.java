@@ -7,12 +7,10 @@ import java.time.Duration;
  * A subscription that starts at the oldest retained command. It asks for command 1, and follows the truncations that
  * the log reports until it has delivered a command. After that, a truncation is a gap, and the caller gets the error.
  */
-final class FromBeginning implements Subscription
+final class FromBeginning extends DelegatingSubscription
 {
     private final OrderedLog log;
     private final CommandHandler handler;
-    private volatile Subscription commands;
-    private volatile boolean isClosed;
     private long fromSequence = 1;
     private boolean hasDelivered;
 
@@ -62,12 +60,6 @@ final class FromBeginning implements Subscription
         }
     }
 
-    @Override
-    public boolean isClosed()
-    {
-        return isClosed || commands.isClosed();
-    }
-
     private void restartAfter(final LogTruncatedException truncation)
     {
         // A filtered view of the log moves forward without calling the handler.
@@ -75,33 +67,7 @@ final class FromBeginning implements Subscription
         {
             throw truncation;
         }
-        final Subscription truncated = commands;
-        commands = log.subscribe(truncation.firstSequence(), handler);
+        switchTo(log.subscribe(truncation.firstSequence(), handler));
         fromSequence = truncation.firstSequence();
-        truncated.close();
-        if (isClosed)
-        {
-            // Another thread has closed the previous subscription.
-            commands.close();
-        }
-    }
-
-    @Override
-    public boolean isServed()
-    {
-        return commands.isServed();
-    }
-
-    @Override
-    public long nextSequence()
-    {
-        return commands.nextSequence();
-    }
-
-    @Override
-    public void close()
-    {
-        isClosed = true;
-        commands.close();
     }
 }

@@ -10,7 +10,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
+import io.synod.support.Causes;
 
 /**
  * A subscription that first validates a {@link LogPosition}. If the position has a time, the subscription rereads the
@@ -22,7 +22,7 @@ import io.synod.failure.SynodFailure;
  */
 @SuppressWarnings("InvalidBlockTag")
 @Internal
-public final class FromPosition implements Subscription
+public final class FromPosition extends DelegatingSubscription
 {
     /** The lookup of the log's end wakes no waiting thread, so its result is polled at this interval. */
     private static final Duration END_CHECK_INTERVAL = Duration.ofMillis(20);
@@ -30,8 +30,6 @@ public final class FromPosition implements Subscription
     private final OrderedLog log;
     private final LogPosition position;
     private final CommandHandler handler;
-    private volatile Subscription commands;
-    private volatile boolean isClosed;
     /** Null unless the end of the log is being looked up. */
     private volatile CompletableFuture<Long> end;
     private boolean needsAnchor;
@@ -165,15 +163,8 @@ public final class FromPosition implements Subscription
         {
             throw truncation;
         }
-        final Subscription truncated = commands;
-        commands = log.subscribe(position.nextSequence(), this::onCommand);
+        switchTo(log.subscribe(position.nextSequence(), this::onCommand));
         needsAnchor = false;
-        truncated.close();
-        if (isClosed)
-        {
-            // Another thread has closed the previous subscription.
-            commands.close();
-        }
     }
 
     private void checkEnd()
@@ -210,7 +201,7 @@ public final class FromPosition implements Subscription
         }
         catch (final CompletionException ex)
         {
-            final Reason reason = SynodException.failureOf(ex).map(SynodFailure::reason).orElse(Reason.FAULTED);
+            final Reason reason = Causes.reasonOf(ex);
             // An application's wrapper of a log may not report the end. The other checks still apply.
             isEndChecked = reason == Reason.UNSUPPORTED;
             if (!isEndChecked && !reason.isTransient())
@@ -236,18 +227,6 @@ public final class FromPosition implements Subscription
     }
 
     @Override
-    public boolean isClosed()
-    {
-        return isClosed || commands.isClosed();
-    }
-
-    @Override
-    public boolean isServed()
-    {
-        return commands.isServed();
-    }
-
-    @Override
     public long nextSequence()
     {
         return needsAnchor ? position.nextSequence() : commands.nextSequence();
@@ -256,8 +235,7 @@ public final class FromPosition implements Subscription
     @Override
     public void close()
     {
-        isClosed = true;
-        commands.close();
+        super.close();
         cancelLookup();
     }
 }

@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 import io.synod.support.Names;
 
@@ -156,8 +157,7 @@ public final class LogOptions
         {
             throw new IllegalArgumentException("retention.age=" + age + " must not be negative");
         }
-        return with(AGE, Long.toString(age.compareTo(Duration.ofNanos(Long.MAX_VALUE)) > 0 ?
-            Long.MAX_VALUE : age.toNanos()));
+        return with(AGE, Long.toString(TimeUnit.NANOSECONDS.convert(age)));
     }
 
     /**

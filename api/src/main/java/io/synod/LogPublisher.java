@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 import io.synod.failure.Reason;
+import io.synod.support.Daemon;
 
 /**
  * Publishes a log to Flow subscribers. Each subscriber has its own subscription and thread. That thread makes all calls
@@ -42,7 +43,7 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
     private static final class Delivery<T> implements Flow.Subscription
     {
         private final LogPublisher<T> source;
-        private final Thread thread = new Thread(this::run, "synod-publisher");
+        private final Thread thread = new Daemon("synod-publisher").newThread(this::run);
         private final AtomicLong demand = new AtomicLong();
         /** Null after cancellation and after the last signal (rules 1.6 and 3.13). */
         private volatile Flow.Subscriber<? super Message<T>> subscriber;
@@ -53,7 +54,6 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
         {
             this.source = source;
             this.subscriber = subscriber;
-            thread.setDaemon(true);
         }
 
         @Override

@@ -5,6 +5,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.support.Daemon;
+
 /** The default of {@link MachineContext#executor}. Its thread exists only while there are tasks. */
 final class MachineExecutor
 {
@@ -16,12 +18,7 @@ final class MachineExecutor
 
     private static ScheduledExecutorService create()
     {
-        final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, task ->
-        {
-            final Thread thread = new Thread(task, "synod-machines");
-            thread.setDaemon(true);
-            return thread;
-        });
+        final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, new Daemon("synod-machines"));
         executor.setKeepAliveTime(1, TimeUnit.SECONDS);
         executor.allowCoreThreadTimeOut(true);
         return executor;

@@ -35,11 +35,6 @@ final class LongReplies
             return part.partOffset() == length && part.totalLength() == bytes.capacity() &&
                 part.source() == source && part.requestId() == requestId && part.result() == result;
         }
-
-        private boolean isWhole()
-        {
-            return length == bytes.capacity();
-        }
     }
 
     /** The incomplete answers, by member; null until the first part arrives. */
@@ -69,7 +64,7 @@ final class LongReplies
         }
         answer.bytes.putBytes(answer.length, part.buffer(), part.offset(), part.length());
         answer.length += part.length();
-        if (!answer.isWhole())
+        if (answer.length < answer.bytes.capacity())
         {
             return;
         }

@@ -333,12 +333,7 @@ public final class QueryCore
     void onClusterReplaced()
     {
         returned = ALL;
-        refuseThoseForCommands();
-    }
-
-    /** Fails the queries that wait for a sequence, which the new cluster may lack or have used for another command. */
-    private void refuseThoseForCommands()
-    {
+        // A query that waits for a sequence fails: the new cluster may lack it, or have used it for another command.
         for (final PendingQuery query : List.copyOf(queries))
         {
             if (query.isWaiting && query.leastSequence > 0)

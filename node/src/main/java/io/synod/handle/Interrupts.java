@@ -6,6 +6,8 @@ import java.util.concurrent.CompletionException;
 
 import org.agrona.LangUtil;
 
+import io.synod.support.Daemon;
+
 /**
  * Keeps the interrupts of application threads away from shared resources. Java closes a file channel that an
  * interrupted thread uses, and an Aeron client closes itself if its caller is interrupted while it waits.
@@ -34,7 +36,7 @@ public final class Interrupts
         final CompletableFuture<Void> done;
         try
         {
-            done = CompletableFuture.runAsync(action, Interrupts::start);
+            done = CompletableFuture.runAsync(action, task -> Daemon.start("synod-channels", task));
         }
         catch (final OutOfMemoryError ex)
         {
@@ -50,12 +52,5 @@ public final class Interrupts
         {
             LangUtil.rethrowUnchecked(ex.getCause());
         }
-    }
-
-    private static void start(final Runnable task)
-    {
-        final Thread thread = new Thread(task, "synod-channels");
-        thread.setDaemon(true);
-        thread.start();
     }
 }

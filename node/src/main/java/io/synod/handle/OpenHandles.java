@@ -7,8 +7,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 /** The handles that were opened and have not released their resources yet. */
 public final class OpenHandles
@@ -17,7 +15,6 @@ public final class OpenHandles
     private static final long DEADLINE_NS = 10_000_000_000L;
 
     private final List<Handle> all = new CopyOnWriteArrayList<>();
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final long deadlineNs;
 
     public OpenHandles()
@@ -58,8 +55,8 @@ public final class OpenHandles
     public void awaitReleased()
     {
         final IdleStrategy idle = new BackoffIdleStrategy();
-        final long startNs = clock.nanoTime();
-        while (!all.stream().allMatch(Handle::isHandling) && clock.nanoTime() - startNs < deadlineNs)
+        final long startNs = System.nanoTime();
+        while (!all.stream().allMatch(Handle::isHandling) && System.nanoTime() - startNs < deadlineNs)
         {
             idle.idle();
         }

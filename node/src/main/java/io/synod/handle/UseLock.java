@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.handle;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -20,22 +19,8 @@ public final class UseLock
     private static final int VISITED = 3;
     private static final int SPINS = 200;
     private static final long PARK_NS = 200_000;
-    private static final VarHandle STATE;
 
-    static
-    {
-        try
-        {
-            STATE = MethodHandles.lookup().findVarHandle(UseLock.class, "state", int.class);
-        }
-        catch (final ReflectiveOperationException ex)
-        {
-            throw new ExceptionInInitializerError(ex);
-        }
-    }
-
-    @SuppressWarnings("UnusedVariable") // Used through STATE.
-    private int state;
+    private final AtomicInteger state = new AtomicInteger(IDLE);
     /**
      * The thread that uses the resource. A plain field is enough: a thread reads its own id only if it has written it.
      */
@@ -63,14 +48,14 @@ public final class UseLock
 
     public void endVisit()
     {
-        STATE.setRelease(this, IDLE);
+        state.setRelease(IDLE);
     }
 
     private boolean tryEnter(final int next)
     {
         for (long attempt = 0; !isCloseWanted.get(); attempt++)
         {
-            final int found = (int)STATE.compareAndExchange(this, IDLE, next);
+            final int found = state.compareAndExchange(IDLE, next);
             if (found != VISITED)
             {
                 return found == IDLE;
@@ -107,7 +92,7 @@ public final class UseLock
 
     public boolean isClosed()
     {
-        return (int)STATE.getAcquire(this) == CLOSED;
+        return state.getAcquire() == CLOSED;
     }
 
     /** Whether it is closed, or will be when the present use ends. */
@@ -120,7 +105,7 @@ public final class UseLock
     public boolean endUse()
     {
         owner = null;
-        STATE.setRelease(this, isClosing ? CLOSED : IDLE);
+        state.setRelease(isClosing ? CLOSED : IDLE);
         return isClosing;
     }
 
@@ -137,7 +122,7 @@ public final class UseLock
             return false;
         }
         final boolean isFirst = isCloseWanted.compareAndSet(false, true);
-        for (long attempt = 0; !isFirst || !STATE.compareAndSet(this, IDLE, CLOSED); attempt++)
+        for (long attempt = 0; !isFirst || !state.compareAndSet(IDLE, CLOSED); attempt++)
         {
             if (isClosed())
             {

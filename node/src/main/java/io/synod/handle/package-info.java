@@ -3,10 +3,10 @@
  * Shared by appenders and subscriptions: one thread polls them, and any thread may close them, also in a handler.
  *
  * <pre>
- *   OpenHandles ---&gt; Handle ---&gt; UseLock      closing all of them, with CloseOnce
+ *   OpenHandles ---&gt; Handle ---&gt; UseLock
  * </pre>
  *
- * May import: io.synod, failure.
+ * May import: io.synod, failure, support.
  */
 @Internal
 package io.synod.handle;

@@ -5,6 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.CloseHelper;
+
 import io.synod.support.Daemon;
 
 /**
@@ -71,23 +73,8 @@ public final class AtExit
     {
         for (final AutoCloseable part : parts)
         {
-            final Thread closer = new Daemon("at-exit-closes").newThread(() -> close(part));
-            closer.start();
-            await(closer);
-        }
-    }
-
-    private static void close(final AutoCloseable part)
-    {
-        try
-        {
-            part.close();
-        }
-        catch (final Throwable ex)
-        {
-            // Report it, and still close the next one.
-            final Thread thread = Thread.currentThread();
-            thread.getUncaughtExceptionHandler().uncaughtException(thread, ex);
+            // A failure goes to that thread's uncaught exception handler, and the next part is still closed.
+            await(Daemon.start("at-exit-closes", () -> CloseHelper.close(part)));
         }
     }
 

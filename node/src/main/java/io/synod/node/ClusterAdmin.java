@@ -14,7 +14,6 @@ import io.synod.SynodException;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.client.AdminRequests.Sender;
 import io.synod.client.PositionSaver;
-import io.synod.client.futures.LogFutures;
 import io.synod.client.logs.SubscriptionNames;
 import io.synod.diagnosis.MemberAnswer;
 import io.synod.failure.Reason;
@@ -30,6 +29,8 @@ import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 /**
  * Administers a running cluster: reports member status, changes the membership, triggers snapshots, and lists and
@@ -89,28 +90,11 @@ public final class ClusterAdmin implements AutoCloseable
     private final Party clusterParty;
     private final AdminCalls calls;
 
-    private ClusterAdmin(final ClientConfig config)
+    ClusterAdmin(final Party party, final Party clusterParty, final AdminCalls calls)
     {
-        party = KeyFile.partyOf(config.transport().keys());
-        clusterParty = party;
-        calls = new AdminCalls(config);
-    }
-
-    ClusterAdmin(final ClientConfig config, final LogFutures futures)
-    {
-        this(config, futures, KeyFile.partyOf(config.transport().keys()));
-    }
-
-    private ClusterAdmin(final ClientConfig config, final LogFutures futures, final Party party)
-    {
-        this(config, futures, party, party);
-    }
-
-    ClusterAdmin(final ClientConfig config, final LogFutures futures, final Party party, final Party clusterParty)
-    {
-        this.clusterParty = clusterParty;
         this.party = party;
-        calls = new AdminCalls(config, new AdminPoller.Shared(futures));
+        this.clusterParty = clusterParty;
+        this.calls = calls;
     }
 
     /**
@@ -121,7 +105,8 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public static ClusterAdmin connect(final ClientConfig config)
     {
-        return new ClusterAdmin(config);
+        final Party party = KeyFile.partyOf(config.transport().keys());
+        return new ClusterAdmin(party, party, new AdminCalls(config));
     }
 
     /** Returns the configuration, updated with the current members if the cluster has reported a different list. */
@@ -140,7 +125,7 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public synchronized List<Answer> status(final Duration timeout) throws InterruptedException
     {
-        return calls.askPresent(nanosOf(timeout));
+        return calls.askPresent(NANOSECONDS.convert(timeout));
     }
 
     /**
@@ -152,7 +137,7 @@ public final class ClusterAdmin implements AutoCloseable
      */
     public synchronized Optional<MemberStatus> leader(final Duration timeout) throws InterruptedException
     {
-        return Optional.ofNullable(calls.askLeader(nanosOf(timeout)));
+        return Optional.ofNullable(calls.askLeader(NANOSECONDS.convert(timeout)));
     }
 
     /**
@@ -168,7 +153,7 @@ public final class ClusterAdmin implements AutoCloseable
         throws InterruptedException
     {
         party.require(Right.ADMINISTER);
-        return Optional.ofNullable(calls.askForSnapshot(memberId, nanosOf(silence)));
+        return Optional.ofNullable(calls.askForSnapshot(memberId, NANOSECONDS.convert(silence)));
     }
 
     /**
@@ -199,7 +184,7 @@ public final class ClusterAdmin implements AutoCloseable
     {
         Objects.requireNonNull(order.change(), "change must not be null");
         clusterParty.require(Right.ADMINISTER);
-        return new PendingChange(calls, order).run(nanosOf(timeout));
+        return new PendingChange(calls, order).run(NANOSECONDS.convert(timeout));
     }
 
     /**
@@ -213,10 +198,10 @@ public final class ClusterAdmin implements AutoCloseable
     public synchronized Optional<List<NamedPosition>> subscriptions(final Duration timeout) throws InterruptedException
     {
         party.requireLog(Right.READ);
-        final long timeoutNs = nanosOf(timeout);
+        final long timeoutNs = NANOSECONDS.convert(timeout);
         final long startNs = System.nanoTime();
         final Map<String, NamedPosition> all = new TreeMap<>();
-        SavedPosition next = positionBehind("", timeoutNs);
+        SavedPosition next = positionAfter("", timeoutNs);
         while (next != null && !next.name().isEmpty())
         {
             final NamedPosition position = new NamedPosition(next.name(), next.nextSequence(),
@@ -228,12 +213,12 @@ public final class ClusterAdmin implements AutoCloseable
                     "the leader runs a release before 0.1.0, which cannot list these " +
                     "subscriptions: it returned '" + next.name() + "' twice. Upgrade the leader");
             }
-            next = positionBehind(next.name(), timeoutNs - (System.nanoTime() - startNs));
+            next = positionAfter(next.name(), timeoutNs - (System.nanoTime() - startNs));
         }
         return next == null ? Optional.empty() : Optional.of(new ArrayList<>(all.values()));
     }
 
-    private SavedPosition positionBehind(final String name, final long timeoutNs) throws InterruptedException
+    private SavedPosition positionAfter(final String name, final long timeoutNs) throws InterruptedException
     {
         final Positioned reply = askForPosition((leader, nonce) -> leader.sendAskPosition(nonce, name), timeoutNs);
         return reply == null ? null : reply.position();
@@ -268,7 +253,8 @@ public final class ClusterAdmin implements AutoCloseable
             party.require(Right.ADMINISTER);
         }
         final Positioned reply = askForPosition(
-            (leader, nonce) -> leader.sendSavePosition(nonce, name, PositionSaver.REMOVE), nanosOf(timeout));
+            (leader, nonce) -> leader.sendSavePosition(nonce, name, PositionSaver.REMOVE),
+            NANOSECONDS.convert(timeout));
         if (reply != null && reply.result() == Proposal.NOT_OWNER)
         {
             throw new ConfigException("keys: '" + party + "' has no right to administer, and subscription '" + name +
@@ -298,19 +284,13 @@ public final class ClusterAdmin implements AutoCloseable
             Party.checkName(client);
         }
         party.require(Right.ADMINISTER);
-        final Positioned reply =
-            askForPosition((leader, nonce) -> leader.sendAssignSubscription(nonce, name, client), nanosOf(timeout));
+        final Positioned reply = askForPosition(
+            (leader, nonce) -> leader.sendAssignSubscription(nonce, name, client), NANOSECONDS.convert(timeout));
         if (reply != null && reply.result() == Proposal.NO_CHANGE)
         {
             throw new NoSuchElementException("there is no subscription '" + name + "'");
         }
         return reply != null;
-    }
-
-    private static long nanosOf(final Duration time)
-    {
-        final Duration longest = Duration.ofNanos(Long.MAX_VALUE);
-        return time.compareTo(longest) < 0 ? time.toNanos() : Long.MAX_VALUE;
     }
 
     /** Closes the connection, unless it belongs to a node or client. */

@@ -46,8 +46,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
         askedNs = System.nanoTime();
         if (thread == null && !isClosed)
         {
-            thread = new Daemon("synod-watch").newThread(this::run);
-            thread.start();
+            thread = Daemon.start("synod-watch", this::run);
         }
         return view;
     }

@@ -6,6 +6,8 @@ import io.synod.OrderedLog;
 import io.synod.client.logs.ClusterLogs;
 import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.LogConnector;
+import io.synod.transport.keys.KeyFile;
+import io.synod.transport.keys.Party;
 
 /** What nodes and clients have in common: each is the cluster's main log, and leads to its named logs. */
 public abstract class MainLog extends FutureLog
@@ -41,7 +43,9 @@ public abstract class MainLog extends FutureLog
         connector.refuseIfEnded();
         if (admin == null)
         {
-            admin = new ClusterAdmin(clientConfig(), futures());
+            final ClientConfig config = clientConfig();
+            final Party party = KeyFile.partyOf(config.transport().keys());
+            admin = new ClusterAdmin(party, party, new AdminCalls(config, new AdminPoller.Shared(futures())));
         }
         return admin;
     }

@@ -44,7 +44,8 @@ final class NamedLog extends FutureLog
     ClusterAdmin admin(final ClientConfig config)
     {
         access.connector().refuseIfEnded();
-        return new ClusterAdmin(config, futures(), access.party(), access.connector().main().party());
+        return new ClusterAdmin(access.party(), access.connector().main().party(),
+            new AdminCalls(config, new AdminPoller.Shared(futures())));
     }
 
     /** Has no effect, because all users of the client or node share this object. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -45,7 +46,9 @@ final class NodeOptions
 {
     private static final List<Option<?>> OF_MEMBER = new ArrayList<>();
     private static final List<Option<?>> OF_CLIENT = new ArrayList<>();
-    private static final Map<Option<?>, Component<?>> OF_CONFIG = new LinkedHashMap<>();
+    /** For each option that {@link NodeConfig} has a component for, a function that copies its value from there. */
+    private static final Map<Option<?>, BiFunction<OptionValues, NodeConfig, OptionValues>> OF_CONFIG =
+        new LinkedHashMap<>();
 
     private static final TransportConfig TRANSPORT = TransportConfig.defaults();
     private static final RetentionConfig RETENTION = RetentionConfig.all();
@@ -266,15 +269,6 @@ final class NodeOptions
         "Unanswered requests are sent again after this time; later if more than 4 KiB are in flight.")
         .byDefault(TIMES.retryIntervalNs()).atLeast("1ns"));
 
-    /** Maps an option to the component of {@link NodeConfig} that holds its value. */
-    private record Component<T>(Option<T> option, Function<NodeConfig, T> accessor)
-    {
-        OptionValues addTo(final OptionValues values, final NodeConfig config)
-        {
-            return values.with(option, accessor.apply(config));
-        }
-    }
-
     private NodeOptions()
     {
     }
@@ -293,7 +287,7 @@ final class NodeOptions
 
     private static <T> Option<T> config(final Function<NodeConfig, T> accessor, final Option<T> option)
     {
-        OF_CONFIG.put(option, new Component<>(option, accessor));
+        OF_CONFIG.put(option, (values, config) -> values.with(option, accessor.apply(config)));
         return member(option);
     }
 
@@ -339,9 +333,9 @@ final class NodeOptions
     static OptionValues valuesOf(final NodeConfig config)
     {
         OptionValues values = OptionValues.DEFAULTS;
-        for (final Component<?> component : OF_CONFIG.values())
+        for (final BiFunction<OptionValues, NodeConfig, OptionValues> copyValue : OF_CONFIG.values())
         {
-            values = component.addTo(values, config);
+            values = copyValue.apply(values, config);
         }
         return values;
     }

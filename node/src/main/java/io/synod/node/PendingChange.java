@@ -118,15 +118,8 @@ final class PendingChange
 
     private static long heardBy(final MemberStatus leader)
     {
-        long heard = MemberSet.EMPTY;
-        for (final MemberStatus.Peer peer : leader.peers)
-        {
-            if (peer.isHeard())
-            {
-                heard = MemberSet.with(heard, peer.memberId());
-            }
-        }
-        return heard;
+        return leader.peers.stream().filter(MemberStatus.Peer::isHeard).mapToLong(peer -> MemberSet.of(peer.memberId()))
+            .reduce(MemberSet.EMPTY, (some, more) -> some | more);
     }
 
     /** The leader cannot remove its own vote, so leadership is transferred first. */

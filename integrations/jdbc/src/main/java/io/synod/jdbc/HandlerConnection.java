@@ -9,17 +9,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /** The connection that a handler gets. It cannot end the transaction, which would separate the rows from the offset. */
-final class HandlerConnection implements InvocationHandler
+record HandlerConnection(Connection connection) implements InvocationHandler
 {
     /** The SQL state for an access rule violation, which never causes a record to be skipped. */
     private static final String NOT_ALLOWED = "42000";
-
-    private final Connection connection;
-
-    private HandlerConnection(final Connection connection)
-    {
-        this.connection = connection;
-    }
 
     static Connection around(final Connection connection)
     {

@@ -6,8 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import org.agrona.DirectBuffer;
-
+import io.synod.CommandHandler;
 import io.synod.FromPosition;
 import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
@@ -24,6 +23,8 @@ final class Positions
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration POLL_WAIT = Duration.ofMillis(1);
+    /** For subscriptions that are opened only to find or check a position. */
+    private static final CommandHandler IGNORE = (sequence, timeNs, sessionId, buffer, offset, length) -> {};
 
     private Positions()
     {
@@ -36,7 +37,7 @@ final class Positions
             return before(log, Offset.OLDEST);
         }
         final long sequence;
-        try (Subscription lookup = log.subscribe(start, Positions::ignore))
+        try (Subscription lookup = log.subscribe(start, IGNORE))
         {
             sequence = lookup.nextSequence();
         }
@@ -98,7 +99,7 @@ final class Positions
             return true;
         }
         final long startNs = System.nanoTime();
-        try (FromPosition subscription = new FromPosition(log, offset.position(), Positions::ignore))
+        try (FromPosition subscription = new FromPosition(log, offset.position(), IGNORE))
         {
             while (!subscription.isChecked() && System.nanoTime() - startNs < timeoutNs)
             {
@@ -111,12 +112,5 @@ final class Positions
             // The log has grown far past the offset.
             return true;
         }
-    }
-
-    private static void ignore(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
-        final int length)
-    {
-        // Only the position of the subscription matters.
     }
 }

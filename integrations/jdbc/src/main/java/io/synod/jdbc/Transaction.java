@@ -9,21 +9,13 @@ import java.util.UUID;
  * The transaction of one batch. MariaDB commits an ordinary transaction before DDL and many other statements, which
  * would store the offset without the rows. Inside an XA transaction it rejects those statements instead. So the sink
  * uses one there, and commits it in one phase: it is never prepared, and needs neither a privilege nor recovery.
+ *
+ * @param xid the quoted id of the XA transaction; null for an ordinary transaction.
  */
-final class Transaction
+record Transaction(Connection connection, String xid)
 {
     /** MariaDB's "not supported yet", with which a Galera cluster rejects XA. */
     private static final int NOT_SUPPORTED = 1235;
-
-    private final Connection connection;
-    /** The quoted id of the XA transaction; null for an ordinary transaction. */
-    private final String xid;
-
-    private Transaction(final Connection connection, final String xid)
-    {
-        this.connection = connection;
-        this.xid = xid;
-    }
 
     static Transaction begin(final Connection connection, final Dialect dialect) throws SQLException
     {

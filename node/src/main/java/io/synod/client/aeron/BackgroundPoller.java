@@ -47,9 +47,7 @@ final class BackgroundPoller
         wards.add(new Ward(connection, tend));
         if (thread == null)
         {
-            final Thread started = new Daemon("synod-caretaker").newThread(this::run);
-            started.start();
-            thread = started;
+            thread = Daemon.start("synod-caretaker", this::run);
         }
     }
 

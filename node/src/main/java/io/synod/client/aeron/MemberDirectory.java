@@ -5,9 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
-
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.ClusterMembers;
@@ -21,7 +18,6 @@ final class MemberDirectory
     /** The recheck interval: a member that has moved seems reachable at its old address for a few seconds. */
     private static final long AGAIN_NS = 1_000_000_000L;
 
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final MemberAddresses configured;
     private volatile MemberAddresses members;
     private boolean isFollowing = true;
@@ -31,7 +27,7 @@ final class MemberDirectory
     /** Null once it has been applied. */
     private volatile ClusterMembers latest;
     /** The membership need not be checked before this time. */
-    private volatile long notBeforeNs = clock.nanoTime();
+    private volatile long notBeforeNs = System.nanoTime();
 
     MemberDirectory(final MemberAddresses configured)
     {
@@ -77,7 +73,7 @@ final class MemberDirectory
         {
             epoch = reported.epoch();
             latest = reported;
-            notBeforeNs = clock.nanoTime();
+            notBeforeNs = System.nanoTime();
         }
     }
 
@@ -114,7 +110,7 @@ final class MemberDirectory
     /** Whether {@link #changedAddresses} should be called. */
     boolean isCheckDue()
     {
-        return isFollowing && latest != null && clock.nanoTime() - notBeforeNs >= 0;
+        return isFollowing && latest != null && System.nanoTime() - notBeforeNs >= 0;
     }
 
     /**
@@ -136,7 +132,7 @@ final class MemberDirectory
             isMoving[0] |= stays && !members.address(id).equals(address);
             isNew[0] |= !stays && !(members.contains(id) && members.address(id).equals(address));
         });
-        notBeforeNs = clock.nanoTime() + AGAIN_NS;
+        notBeforeNs = System.nanoTime() + AGAIN_NS;
         latest = isMoving[0] ? latest : null;
         return isNew[0] ? MemberAddresses.of(next) : null;
     }

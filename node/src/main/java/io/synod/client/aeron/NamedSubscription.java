@@ -12,8 +12,6 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
@@ -53,7 +51,6 @@ public final class NamedSubscription extends WaitingSubscription
     private final Consumer<Handle> onClose;
     /** The fault that has stopped the node of this subscription; null while the node runs. */
     private final Supplier<Throwable> fault;
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     /** Null until the position is known. */
     private volatile Subscription commands;
     private boolean isFresh;
@@ -112,7 +109,7 @@ public final class NamedSubscription extends WaitingSubscription
         try
         {
             connection.refuseIfFailed();
-            final long nowNs = clock.nanoTime();
+            final long nowNs = System.nanoTime();
             connection.attendUntil(nowNs);
             if (position.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
             {
@@ -155,7 +152,7 @@ public final class NamedSubscription extends WaitingSubscription
             {
                 return 0;
             }
-            final long nowNs = clock.nanoTime();
+            final long nowNs = System.nanoTime();
             final int workCount = work(nowNs);
             if (position.refusal() == 0 && commands == null)
             {
@@ -179,7 +176,7 @@ public final class NamedSubscription extends WaitingSubscription
         if (commands instanceof WaitingSubscription waiting)
         {
             final long waitNs = Math.min(maxNs, WAIT_SLICE_NS);
-            connection.attendUntil(clock.nanoTime() + waitNs);
+            connection.attendUntil(System.nanoTime() + waitNs);
             waiting.await(waitNs);
         }
         else
@@ -210,10 +207,7 @@ public final class NamedSubscription extends WaitingSubscription
     {
         if (position.refusal() == Proposal.NOT_OWNER)
         {
-            // The next poll asks again.
-            position.save(name, nextSequence());
-            throw new SynodException(Reason.NOT_PERMITTED,
-                "named subscription '" + name + "' belongs to another client. Use " +
+            throw refused(Reason.NOT_PERMITTED, "named subscription '" + name + "' belongs to another client. Use " +
                 "another name, or have an administrator run 'synod subscriptions assign " + name + " CLIENT'");
         }
     }
@@ -223,21 +217,22 @@ public final class NamedSubscription extends WaitingSubscription
         checkOwner();
         if (position.refusal() == Proposal.OLDER_MEMBER)
         {
-            // The next poll asks again.
-            position.save(name, nextSequence());
-            throw new SynodException(Reason.UNSUPPORTED,
-                "named subscription '" + name + "' cannot be saved: a member runs an " +
+            throw refused(Reason.UNSUPPORTED, "named subscription '" + name + "' cannot be saved: a member runs an " +
                 "older release without named subscriptions. Upgrade all members; 'synod status' lists them");
         }
         if (position.refusal() == Proposal.SUBSCRIPTION_LIMIT)
         {
-            // The next poll asks again.
-            position.save(name, nextSequence());
-            throw new SynodException(Reason.LIMIT_REACHED,
-                "the cluster has reached its limit of " + SavedPositions.MAX_NAMES +
+            throw refused(Reason.LIMIT_REACHED, "the cluster has reached its limit of " + SavedPositions.MAX_NAMES +
                 " named subscriptions, so '" + name +
                 "' cannot be added: remove an unused one with 'synod subscriptions remove NAME'");
         }
+    }
+
+    /** Returns the exception for a refusal, and makes the next poll ask the leader again. */
+    private SynodException refused(final Reason reason, final String message)
+    {
+        position.save(name, nextSequence());
+        return new SynodException(reason, message);
     }
 
     private void open()
@@ -315,13 +310,13 @@ public final class NamedSubscription extends WaitingSubscription
 
     private boolean saveNow(final long timeoutNs) throws InterruptedException
     {
-        final long startNs = clock.nanoTime();
+        final long startNs = System.nanoTime();
         final long wanted = commands.nextSequence();
         final IdleStrategy idle = new BackoffIdleStrategy();
         save(startNs);
         while (position.savedSequence() < wanted)
         {
-            if (clock.nanoTime() - startNs >= timeoutNs)
+            if (System.nanoTime() - startNs >= timeoutNs)
             {
                 return false;
             }
@@ -329,7 +324,7 @@ public final class NamedSubscription extends WaitingSubscription
             {
                 throw new InterruptedException("interrupted while saving the position of '" + name + "'");
             }
-            idle.idle(work(clock.nanoTime()));
+            idle.idle(work(System.nanoTime()));
             connection.refuseIfFailed();
             checkOwner();
         }
@@ -384,16 +379,16 @@ public final class NamedSubscription extends WaitingSubscription
     /** Saves the position, with a short timeout. Without a leader, the next run starts at the previous position. */
     private void saveAtClose()
     {
-        final long startNs = clock.nanoTime();
+        final long startNs = System.nanoTime();
         final IdleStrategy idle = new BackoffIdleStrategy();
         if (commands != null && commands.nextSequence() > position.savedSequence())
         {
             save(startNs);
         }
         while (commands != null && position.isWaiting() && fault.get() == null && !connection.hasFailed() &&
-            clock.nanoTime() - startNs < 2 * times.retryIntervalNs())
+            System.nanoTime() - startNs < 2 * times.retryIntervalNs())
         {
-            core.onTime(clock.nanoTime());
+            core.onTime(System.nanoTime());
             idle.idle(connection.workWhileClosing() + connection.pollReplies() + core.work());
         }
         core.members().disconnect();

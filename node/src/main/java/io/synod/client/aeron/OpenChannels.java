@@ -145,21 +145,19 @@ final class OpenChannels
     CommandsStream openCommands()
     {
         final CommandsStream[] opened = new CommandsStream[1];
-        Interrupts.runShielded(() -> opened[0] = openCommandsHere());
+        Interrupts.runShielded(() ->
+        {
+            sending.lock();
+            try
+            {
+                opened[0] = channels.openCommands();
+            }
+            finally
+            {
+                sending.unlock();
+            }
+        });
         return opened[0];
-    }
-
-    private CommandsStream openCommandsHere()
-    {
-        sending.lock();
-        try
-        {
-            return channels.openCommands();
-        }
-        finally
-        {
-            sending.unlock();
-        }
     }
 
     /** Transmits the queued frames. */

@@ -7,8 +7,6 @@ import java.util.function.Supplier;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.AckHandler;
 import io.synod.AnswerHandler;
@@ -58,7 +56,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private final ClientConnection connection;
     private final ClientCore core;
     private final ClientTimes times;
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final Consumer<Handle> onClose;
     /** The fault that has stopped the node of this appender; null while the node runs. */
     private final Supplier<Throwable> fault;
@@ -103,19 +100,15 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         final Consumer<Handle> onClose,
         final Supplier<Throwable> fault)
     {
-        RemoteClient client = null;
         try
         {
-            client = new RemoteClient(connection, times, nearest, maxCommandLength, onClose, fault);
-            return client;
+            return new RemoteClient(connection, times, nearest, maxCommandLength, onClose, fault);
         }
-        finally
+        catch (final Throwable ex)
         {
-            if (client == null)
-            {
-                // The constructor ran out of memory.
-                connection.close();
-            }
+            // The constructor ran out of memory.
+            connection.close();
+            throw ex;
         }
     }
 
@@ -280,7 +273,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private int step(final AckHandler handler, final AnswerHandler answerHandler)
     {
         final int sent = core.flush() + connection.work();
-        final long nowNs = clock.nanoTime();
+        final long nowNs = System.nanoTime();
         if (handler != deferred.acks)
         {
             connection.attendUntil(nowNs);
@@ -306,7 +299,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
 
     private int hear(final AckHandler handler, final AnswerHandler answerHandler)
     {
-        core.onTime(clock.nanoTime(), handler, answerHandler);
+        core.onTime(System.nanoTime(), handler, answerHandler);
         return connection.pollReplies();
     }
 
@@ -419,7 +412,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
-            preparedNs = clock.nanoTime();
+            preparedNs = System.nanoTime();
             core.closeSession();
             connection.workWhileClosing();
         }
@@ -447,11 +440,11 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         {
             if (preparedNs == 0)
             {
-                preparedNs = clock.nanoTime();
+                preparedNs = System.nanoTime();
                 core.closeSession();
             }
             hear(NO_COMMANDS, NO_QUERIES);
-            return !core.isConnected() || clock.nanoTime() - preparedNs >= 2 * times.retryIntervalNs();
+            return !core.isConnected() || System.nanoTime() - preparedNs >= 2 * times.retryIntervalNs();
         }
         finally
         {
@@ -484,15 +477,15 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         // Appenders that are closed together share the wait. Without a leader, thousands would otherwise take an hour.
         final long deadlineNs = preparedNs == 0 ?
-            clock.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
+            System.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
         long askedNs = Long.MIN_VALUE / 2;
         // The session may be closed already.
         hear(NO_COMMANDS, NO_QUERIES);
-        while (core.isConnected() && clock.nanoTime() - deadlineNs < 0)
+        while (core.isConnected() && System.nanoTime() - deadlineNs < 0)
         {
-            if (clock.nanoTime() - askedNs >= times.connectIntervalNs())
+            if (System.nanoTime() - askedNs >= times.connectIntervalNs())
             {
-                askedNs = clock.nanoTime();
+                askedNs = System.nanoTime();
                 core.closeSession();
             }
             final int workCount = connection.workWhileClosing() + hear(NO_COMMANDS, NO_QUERIES);

@@ -6,8 +6,6 @@ import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
@@ -43,7 +41,6 @@ public final class RemoteSubscription extends WaitingSubscription
 
     private final ClientConnection connection;
     private final SubscriberCore core;
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final Consumer<Handle> onClose;
     private long napNs = FIRST_NAP_NS;
     private boolean wasTended;
@@ -89,7 +86,7 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.refuseIfFailed();
             final long before = core.nextSequence();
-            final long nowNs = clock.nanoTime();
+            final long nowNs = System.nanoTime();
             connection.attendUntil(nowNs);
             step(nowNs, limit);
             if (wasTended)
@@ -195,7 +192,7 @@ public final class RemoteSubscription extends WaitingSubscription
         try
         {
             wasTended = !connection.sharesCommands();
-            return step(clock.nanoTime(), 0);
+            return step(System.nanoTime(), 0);
         }
         finally
         {
@@ -236,7 +233,7 @@ public final class RemoteSubscription extends WaitingSubscription
             endWait();
             return;
         }
-        final long startNs = clock.nanoTime();
+        final long startNs = System.nanoTime();
         final Sleeper sleeper = connection.beginWait();
         try
         {
@@ -253,7 +250,7 @@ public final class RemoteSubscription extends WaitingSubscription
                 {
                     sleep(sleeper, nowNs, maxNs - (nowNs - startNs));
                 }
-                nowNs = clock.nanoTime();
+                nowNs = System.nanoTime();
             }
         }
         finally

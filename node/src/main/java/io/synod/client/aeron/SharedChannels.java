@@ -162,19 +162,15 @@ public final class SharedChannels
     private void open()
     {
         channels.open(directory.members());
-        boolean isComplete = false;
         try
         {
             connections.renewAll();
-            isComplete = true;
         }
-        finally
+        catch (final Throwable ex)
         {
-            if (!isComplete)
-            {
-                // The next attempt starts from scratch.
-                closeQuietly();
-            }
+            // The next attempt starts from scratch.
+            closeQuietly();
+            throw ex;
         }
         final long next = openings + 1;
         openings = next;
@@ -302,7 +298,6 @@ public final class SharedChannels
     void openCommands(final ClientConnection connection)
     {
         working.lock();
-        boolean isOpen = false;
         try
         {
             connections.subscribe(connection);
@@ -312,14 +307,14 @@ public final class SharedChannels
                 closeQuietly();
                 open();
             }
-            isOpen = true;
+        }
+        catch (final Throwable ex)
+        {
+            remove(connection);
+            throw ex;
         }
         finally
         {
-            if (!isOpen)
-            {
-                remove(connection);
-            }
             working.unlock();
         }
     }

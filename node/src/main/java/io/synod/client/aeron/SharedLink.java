@@ -46,47 +46,35 @@ final class SharedLink implements LinkSink
         final int bodyOffset,
         final int bodyLength)
     {
-        final boolean isOffered = write(head, headLength, body, bodyOffset, bodyLength);
-        if (isOffered)
-        {
-            threads.onRequest();
-        }
-        return isOffered;
-    }
-
-    private boolean write(
-        final DirectBuffer head,
-        final int headLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int bodyLength)
-    {
         if (!tryLock())
         {
             return false;
         }
+        final boolean isOffered;
         try
         {
             if (sink == null)
             {
                 return false;
             }
-            if (RequestOrder.isKept(head, 0))
-            {
-                return sink.offer(head, headLength, body, bodyOffset, bodyLength);
-            }
-            if (RequestOrder.isFirst(head, 0))
+            final boolean isOrdered = RequestOrder.isKept(head, 0);
+            if (!isOrdered && RequestOrder.isFirst(head, 0))
             {
                 // The member allocates a stream's memory on its first request. Trigger that before the member opens the
                 // response stream: afterward there might be no memory left, and the member would stop.
                 sink.offer(head, headLength, body, bodyOffset, bodyLength);
             }
-            return promptSink.offer(head, headLength, body, bodyOffset, bodyLength);
+            isOffered = (isOrdered ? sink : promptSink).offer(head, headLength, body, bodyOffset, bodyLength);
         }
         finally
         {
             sending.unlock();
         }
+        if (isOffered)
+        {
+            threads.onRequest();
+        }
+        return isOffered;
     }
 
     /** Covers only the stream for commands. */

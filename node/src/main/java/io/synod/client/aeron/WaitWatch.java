@@ -16,7 +16,6 @@ final class WaitWatch
     /** An election normally takes less than this. */
     private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final WaitDiagnosis diagnosis;
     private final SharedChannels channels;
     /** The route of a named log; null for the main log. */
     private final LogRoute route;
@@ -31,7 +30,6 @@ final class WaitWatch
     {
         this.route = route;
         this.channels = channels;
-        diagnosis = channels.diagnosis();
     }
 
     /** Whether {@link #update} should be called now. */
@@ -71,7 +69,7 @@ final class WaitWatch
         {
             cause = WaitCause.of(obstacle);
         }
-        else if (isServed || !diagnosis.canProbe())
+        else if (isServed || !channels.diagnosis().canProbe())
         {
             cause = WaitCause.NO_LEADER;
         }
@@ -83,11 +81,12 @@ final class WaitWatch
         {
             cause = waitedNs < PROBE_AFTER_NS ?
                 WaitCause.CONNECTING :
-                diagnosis.ofSilence(channels.directory().members(), wasServed, sinceNs, nowNs);
+                channels.diagnosis().ofSilence(channels.directory().members(), wasServed, sinceNs, nowNs);
         }
         if (waitedNs >= WARN_AFTER_NS && !cause.equals(WaitCause.CONNECTING))
         {
-            diagnosis.warn(route == null ? who : who + " on log '" + route.name() + "'", waitedNs, cause, nowNs);
+            channels.diagnosis().warn(
+                route == null ? who : who + " on log '" + route.name() + "'", waitedNs, cause, nowNs);
         }
     }
 

@@ -7,8 +7,6 @@ import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.backup.BackupDamage;
 import io.synod.backup.BackupWriter;
@@ -30,7 +28,6 @@ public final class BackupClient implements AutoCloseable
     private final ClientConnection connection;
     private final ClientCore core;
     private final long bytesPerSecond;
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
 
     private int memberId;
@@ -67,13 +64,13 @@ public final class BackupClient implements AutoCloseable
     public boolean confirm(final int to, final BooleanSupplier isStopped)
     {
         isConfirmed = false;
-        final long startNs = clock.nanoTime();
+        final long startNs = System.nanoTime();
         core.admin().ask(to, REPEAT_NS, (member, nonce) -> member.sendAskBackup(
             RequestInbox.BACKUP_CONFIRMATION, 0, RequestInbox.MIN_BACKUP_RATE), Void.class, (member, reply) -> false);
-        while (!isConfirmed && clock.nanoTime() - startNs < SILENCE_NS && !isStopped.getAsBoolean())
+        while (!isConfirmed && System.nanoTime() - startNs < SILENCE_NS && !isStopped.getAsBoolean())
         {
             connection.refuseIfFailed();
-            core.onTime(clock.nanoTime());
+            core.onTime(System.nanoTime());
             idle.idle(connection.work() + connection.pollReplies() + connection.pollCommands() + core.work());
         }
         core.admin().cancel();
@@ -94,13 +91,18 @@ public final class BackupClient implements AutoCloseable
         final int from, final long leastSlot, final BackupWriter into, final BooleanSupplier isStopped)
         throws IOException
     {
-        begin(from, into);
+        into.startAgain();
+        writer = into;
+        memberId = from;
+        backupId++;
+        refusal = null;
+        heardNs = System.nanoTime();
         // The reply is the first part of the backup, on the command stream.
         core.admin().ask(from, REPEAT_NS, (member, nonce) -> member.sendAskBackup(backupId, leastSlot, bytesPerSecond),
             Void.class, (member, reply) -> false);
         while (!writer.isComplete() && refusal == null && failure == null)
         {
-            final long nowNs = clock.nanoTime();
+            final long nowNs = System.nanoTime();
             if (isStopped.getAsBoolean() || Thread.currentThread().isInterrupted())
             {
                 refusal = "was not asked for the rest, because the backup was interrupted";
@@ -126,16 +128,6 @@ public final class BackupClient implements AutoCloseable
             throw failure;
         }
         return refusal;
-    }
-
-    private void begin(final int from, final BackupWriter into) throws IOException
-    {
-        into.startAgain();
-        writer = into;
-        memberId = from;
-        backupId++;
-        refusal = null;
-        heardNs = clock.nanoTime();
     }
 
     /** Polls the next parts, unless the writer is full, which applies back pressure to the member. */
@@ -201,7 +193,7 @@ public final class BackupClient implements AutoCloseable
                 return;
             }
             core.admin().cancel();
-            heardNs = clock.nanoTime();
+            heardNs = System.nanoTime();
             if (partRefusal != Refusals.NONE)
             {
                 refusal = partRefusal == Refusals.BACKUP_LIMIT ? "is sending a backup to another client" :

@@ -14,27 +14,20 @@ import io.synod.failure.Reason;
 /** Passes administrative calls from any thread to the polling thread, which runs them one at a time. */
 final class AdminQueue
 {
-    private static final class Pending
+    private record Pending(AdminCall call, CompletableFuture<Void> over)
     {
-        private final AdminCall call;
-        private final CompletableFuture<Void> over = new CompletableFuture<>();
-        /** Used only by the polling thread. */
-        private boolean hasBegun;
-
-        private Pending(final AdminCall call)
-        {
-            this.call = call;
-        }
     }
 
     private final Queue<Pending> added = new ConcurrentLinkedQueue<>();
+    /** The call whose request has been started, or null. Used only by the polling thread. */
+    private Pending begun;
     private volatile boolean isClosed;
     private volatile Throwable fault;
 
     /** Returns a future that completes when the call is over. Cancelling it ends the call. */
     CompletableFuture<Void> add(final AdminCall call)
     {
-        final Pending pending = new Pending(call);
+        final Pending pending = new Pending(call, new CompletableFuture<>());
         added.add(pending);
         if (isClosed)
         {
@@ -84,16 +77,18 @@ final class AdminQueue
         {
             return 0;
         }
-        if (first.over.isDone() || first.hasBegun && first.call.isOver().test(client))
+        final boolean hasBegun = first.equals(begun);
+        if (first.over.isDone() || hasBegun && first.call.isOver().test(client))
         {
             client.core().admin().cancel();
             added.remove(first);
+            begun = null;
             first.over.complete(null);
             return 1;
         }
-        if (!first.hasBegun)
+        if (!hasBegun)
         {
-            first.hasBegun = true;
+            begun = first;
             first.call.begin().accept(client.core().admin());
             return 1;
         }

@@ -94,20 +94,16 @@ final class CallbackThreads implements Callbacks
             return;
         }
         workers.add(next);
-        boolean isStarted = false;
         try
         {
             next.start();
-            isStarted = true;
         }
-        finally
+        catch (final Throwable ex)
         {
-            if (!isStarted)
-            {
-                // The system could not start a thread: the next call tries again.
-                workers.remove(next);
-                current.set(known);
-            }
+            // The system could not start a thread: the next call tries again.
+            workers.remove(next);
+            current.set(known);
+            throw ex;
         }
     }
 
@@ -115,16 +111,15 @@ final class CallbackThreads implements Callbacks
     {
         if (!isWatched.get() && isWatched.compareAndSet(false, true))
         {
-            boolean isDue = false;
             try
             {
                 timer.execute(this::watch);
-                isDue = true;
             }
-            finally
+            catch (final Throwable ex)
             {
-                // Scheduling may have failed for lack of memory.
-                isWatched.set(isDue);
+                // Scheduling has failed for lack of memory.
+                isWatched.set(false);
+                throw ex;
             }
         }
     }

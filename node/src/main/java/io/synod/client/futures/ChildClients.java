@@ -51,7 +51,7 @@ final class ChildClients
      *
      * @param lingerNs how long it keeps its connection without a request.
      */
-    Pollers.Polled add(final FutureClient client, final long lingerNs)
+    Polled add(final FutureClient client, final long lingerNs)
     {
         return new Child(client, lingerNs);
     }
@@ -141,7 +141,7 @@ final class ChildClients
         leaving.clear();
     }
 
-    private final class Child implements Pollers.Polled
+    private final class Child implements Polled
     {
         private final FutureClient client;
         private final long lingerNs;

@@ -2,11 +2,8 @@
 package io.synod.client.futures;
 
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -15,7 +12,7 @@ import io.synod.support.Daemon;
 import io.synod.transport.aeron.NapIdleStrategy;
 
 /** Runs an agent on a dedicated thread. There is one thread at a time; the next is started after a fault. */
-final class DedicatedThread implements Pollers
+final class DedicatedThread
 {
     /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */
     private static final long REST_NS = 50_000_000L;
@@ -29,23 +26,22 @@ final class DedicatedThread implements Pollers
         this.idleStrategies = idleStrategies;
     }
 
-    @Override
-    public Polled start(final Agent agent, final BooleanSupplier isResting, final Consumer<Throwable> onError)
+    Polled start(final FutureClient client)
     {
         if (idleStrategy == null)
         {
             idleStrategy = idleStrategies.get();
         }
-        if (idleStrategy instanceof NapIdleStrategy naps && agent instanceof FutureClient client)
+        if (idleStrategy instanceof NapIdleStrategy naps)
         {
             naps.resting(REST_NS, workCount -> !client.maySleep(REST_NS));
         }
-        final AgentRunner runner = new FaultStop(agent, idleStrategy, onError::accept).newRunner();
+        final AgentRunner runner = new FaultStop(client, idleStrategy, client::onError).newRunner();
         AgentRunner.startOnThread(runner, new Daemon("synod-client"));
-        return new Run(runner, idleStrategy, isResting);
+        return new Run(runner, idleStrategy, client);
     }
 
-    private record Run(AgentRunner runner, IdleStrategy idleStrategy, BooleanSupplier isResting) implements Polled
+    private record Run(AgentRunner runner, IdleStrategy idleStrategy, FutureClient client) implements Polled
     {
         @Override
         public void wake()
@@ -54,7 +50,7 @@ final class DedicatedThread implements Pollers
             {
                 naps.wake();
             }
-            else if (isResting.getAsBoolean())
+            else if (client.isResting())
             {
                 LockSupport.unpark(runner.thread());
             }

@@ -35,7 +35,7 @@ public final class FutureClient implements Agent, AutoCloseable
     private final AdminQueue adminCalls = new AdminQueue();
     /** Empty unless this is the client of log 0. */
     final ChildClients children = new ChildClients(this::wake);
-    private final Pollers.Polled polled;
+    private final Polled polled;
     /** Null before the start, and while this is an idle child. */
     private volatile RemoteClient client;
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
@@ -49,7 +49,7 @@ public final class FutureClient implements Agent, AutoCloseable
      */
     FutureClient(
         final Supplier<RemoteClient> clients,
-        final Function<FutureClient, Pollers.Polled> start,
+        final Function<FutureClient, Polled> start,
         final Callbacks callbacks)
     {
         this.clients = clients;

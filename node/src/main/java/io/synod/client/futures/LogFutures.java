@@ -19,7 +19,7 @@ public final class LogFutures implements AutoCloseable
     private static final long CALLBACKS_TIMEOUT_NS = 10_000_000_000L;
 
     private final Supplier<RemoteClient> clients;
-    private final Function<FutureClient, Pollers.Polled> polling;
+    private final Function<FutureClient, Polled> polling;
     private final Runnable refuseIfClosed;
     private final Callbacks callbacks;
     private volatile FutureClient current;
@@ -36,7 +36,7 @@ public final class LogFutures implements AutoCloseable
         final Supplier<IdleStrategy> idleStrategies,
         final Runnable refuseIfClosed)
     {
-        this(clients, refuseIfClosed, new CallbackThreads(), pollingBy(new DedicatedThread(idleStrategies)));
+        this(clients, refuseIfClosed, new CallbackThreads(), new DedicatedThread(idleStrategies)::start);
     }
 
     /**
@@ -46,19 +46,14 @@ public final class LogFutures implements AutoCloseable
      */
     public LogFutures(final Supplier<RemoteClient> clients, final LoopPolling loop, final Runnable refuseIfClosed)
     {
-        this(clients, refuseIfClosed, loop, pollingBy(loop));
-    }
-
-    private static Function<FutureClient, Pollers.Polled> pollingBy(final Pollers pollers)
-    {
-        return client -> pollers.start(client, client::isResting, client::onError);
+        this(clients, refuseIfClosed, loop, client -> loop.start(client, client::isResting, client::onError));
     }
 
     private LogFutures(
         final Supplier<RemoteClient> clients,
         final Runnable refuseIfClosed,
         final Callbacks callbacks,
-        final Function<FutureClient, Pollers.Polled> polling)
+        final Function<FutureClient, Polled> polling)
     {
         this.clients = clients;
         this.polling = polling;

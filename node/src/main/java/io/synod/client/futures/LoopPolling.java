@@ -24,7 +24,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * futures there, so that nothing is handed between threads. It polls when it is woken, and every few milliseconds for
  * deadlines. It works in short tasks, so that the loop can do its other work in between.
  */
-public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
+public final class LoopPolling implements Callbacks, AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
     /**
@@ -86,29 +86,24 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
     {
         try
         {
-            look();
+            isDue.set(false);
+            thread = Thread.currentThread();
+            final int workCount = work();
+            turns = workCount > 0 ? MORE_TURNS : areResting() ? 0 : Math.max(0, turns - 1);
+            if (workCount == 0 && turns > 0)
+            {
+                // The thread that produces the next response may be waiting for this core.
+                YieldingIdleStrategy.INSTANCE.idle();
+            }
+            if (turns > 0)
+            {
+                wake();
+            }
         }
         catch (final OutOfMemoryError ex)
         {
             // If rethrown, it would cancel the timer, and polling would stop.
             turns = 0;
-        }
-    }
-
-    private void look()
-    {
-        isDue.set(false);
-        thread = Thread.currentThread();
-        final int workCount = work();
-        turns = workCount > 0 ? MORE_TURNS : areResting() ? 0 : Math.max(0, turns - 1);
-        if (workCount == 0 && turns > 0)
-        {
-            // The thread that produces the next response may be waiting for this core.
-            YieldingIdleStrategy.INSTANCE.idle();
-        }
-        if (turns > 0)
-        {
-            wake();
         }
     }
 
@@ -230,8 +225,13 @@ public final class LoopPolling implements Pollers, Callbacks, AutoCloseable
         }
     }
 
-    @Override
-    public Polled start(final Agent agent, final BooleanSupplier isResting, final Consumer<Throwable> onError)
+    /**
+     * Starts polling an agent on the loop.
+     *
+     * @param isResting whether the agent was idle in its last call, and has nothing pending.
+     * @param onError   receives an exception from the agent, which stops the agent.
+     */
+    Polled start(final Agent agent, final BooleanSupplier isResting, final Consumer<Throwable> onError)
     {
         final Run run = new Run(agent, isResting, onError);
         loop.execute(run::start);

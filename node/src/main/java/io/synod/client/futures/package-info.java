@@ -5,7 +5,7 @@
  * <pre>
  *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture
  *                         +--&gt; AdminQueue
- *                         +--&gt; Pollers, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
+ *                         +--&gt; Polled, Callbacks: DedicatedThread and CallbackThreads, or LoopPolling for both
  * </pre>
  *
  * May import: the API, {@code client.aeron}, {@code runtime} for its {@code FaultStop}.

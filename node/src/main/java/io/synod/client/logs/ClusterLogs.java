@@ -138,8 +138,9 @@ public final class ClusterLogs implements NamedLogs
 
     private OrderedLog open(final CatalogEntry entry)
     {
+        // A failed route in the map belongs to a replaced cluster, because dropped logs are removed.
         return known.compute(entry.name(), (name, old) ->
-            old == null || old.isOfEarlierCluster() || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
+            old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
     }
 
     @Override
@@ -247,14 +248,6 @@ public final class ClusterLogs implements NamedLogs
         {
             route = new RouteTracker(catalog, entry, gone -> forgetBefore(gone.name(), gone.id() + 1)).route;
             log = open(route, entry.options());
-        }
-
-        /**
-         * Whether the log belongs to a replaced cluster. A dropped log's route fails too, but is removed from the map.
-         */
-        boolean isOfEarlierCluster()
-        {
-            return route.hasFailed();
         }
 
         boolean forgetIfBefore(final int id)

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.function.Function;
 
 import io.synod.CommandHandler;
+import io.synod.DelegatingSubscription;
 import io.synod.Subscription;
 
 /**
  * A subscription that drops the commands before a time. Normally the lookup of the time leaves none to drop, unless the
  * time is in the future or the members that answered were lagging.
  */
-final class FromTime implements Subscription
+final class FromTime extends DelegatingSubscription
 {
-    private final Subscription commands;
     private int dropped;
 
     /** {@code reader} opens the underlying subscription with a handler. */
@@ -58,32 +58,8 @@ final class FromTime implements Subscription
     }
 
     @Override
-    public boolean isClosed()
-    {
-        return commands.isClosed();
-    }
-
-    @Override
-    public boolean isServed()
-    {
-        return commands.isServed();
-    }
-
-    @Override
     public boolean savePosition(final Duration timeout) throws InterruptedException
     {
         return commands.savePosition(timeout);
-    }
-
-    @Override
-    public long nextSequence()
-    {
-        return commands.nextSequence();
-    }
-
-    @Override
-    public void close()
-    {
-        commands.close();
     }
 }

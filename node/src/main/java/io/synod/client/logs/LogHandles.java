@@ -4,12 +4,12 @@ package io.synod.client.logs;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.synod.Dependent;
 import io.synod.SynodException;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
-import io.synod.handle.CloseOnce;
 import io.synod.handle.Closing;
 import io.synod.handle.Handle;
 import io.synod.handle.OpenHandles;
@@ -27,7 +27,7 @@ public final class LogHandles
     private final String log;
     private final List<Dependent> dependents = new CopyOnWriteArrayList<>();
     private final OpenHandles open = new OpenHandles();
-    private final CloseOnce closing = new CloseOnce();
+    private final ReentrantLock closing = new ReentrantLock();
     private volatile boolean isClosed;
 
     /**
@@ -99,11 +99,27 @@ public final class LogHandles
         {
             closeDependents(HANDOVER_NS);
         }
-        closing.close(isHandling, () ->
+        if (!isHandling)
         {
-            isClosed = true;
-            Closing.closeAll(futures, open::closeAll, rest);
-        });
+            closing.lock();
+        }
+        else if (!closing.tryLock())
+        {
+            // The thread that is closing the log may be waiting for this very handler.
+            return;
+        }
+        try
+        {
+            if (!isClosed)
+            {
+                isClosed = true;
+                Closing.closeAll(futures, open::closeAll, rest);
+            }
+        }
+        finally
+        {
+            closing.unlock();
+        }
         if (!isHandling)
         {
             // A handler must not wait here for itself: its own connection closes when it returns.

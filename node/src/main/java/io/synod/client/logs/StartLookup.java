@@ -130,21 +130,9 @@ final class StartLookup implements AutoCloseable
         return new SynodException(reason, "cannot subscribe from " + start + ": " + cause);
     }
 
-    /** Disconnects from the members, even if this thread was interrupted. */
     @Override
     public void close()
     {
-        final boolean wasInterrupted = Thread.interrupted();
-        try
-        {
-            client.close();
-        }
-        finally
-        {
-            if (wasInterrupted)
-            {
-                Thread.currentThread().interrupt();
-            }
-        }
+        client.close();
     }
 }

@@ -85,7 +85,7 @@ final class LoopPollingTest
         final ScheduledThreadPoolExecutor loop = new ScheduledThreadPoolExecutor(1);
         try (LoopPolling polling = new LoopPolling(loop))
         {
-            final Pollers.Polled failing = polling.start(new Agent()
+            final Polled failing = polling.start(new Agent()
             {
                 @Override
                 public int doWork()
@@ -103,7 +103,7 @@ final class LoopPollingTest
                 throw (Error)error;
             });
             final Once other = new Once();
-            final Pollers.Polled polled = polling.start(other, () -> true, error -> {});
+            final Polled polled = polling.start(other, () -> true, error -> {});
             other.steps.await();
             polled.close();
             failing.close();
@@ -121,7 +121,7 @@ final class LoopPollingTest
         try (LoopPolling polling = new LoopPolling(loop))
         {
             final Once agent = new Once();
-            final Pollers.Polled polled = polling.start(agent, () -> true, error -> {});
+            final Polled polled = polling.start(agent, () -> true, error -> {});
             agent.steps.await();
             assertTrue(loop.tasks.get() <= 3, "start, the first step, and a look behind its work: " + loop.tasks);
             polled.close();

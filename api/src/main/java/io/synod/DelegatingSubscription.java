@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod;
+
+import io.synod.annotation.Internal;
+
+/**
+ * A subscription that reads through another one, which it may replace while any thread may close it.
+ *
+ * @hidden
+ */
+@SuppressWarnings("InvalidBlockTag")
+@Internal
+public abstract class DelegatingSubscription implements Subscription
+{
+    /** The underlying subscription, which the subclass's constructor sets. */
+    protected volatile Subscription commands;
+    private volatile boolean isClosed;
+
+    /** Continues with a new underlying subscription, and closes the previous one. */
+    final void switchTo(final Subscription next)
+    {
+        final Subscription previous = commands;
+        commands = next;
+        previous.close();
+        if (isClosed)
+        {
+            // Another thread has closed the previous subscription.
+            next.close();
+        }
+    }
+
+    @Override
+    public boolean isClosed()
+    {
+        return isClosed || commands.isClosed();
+    }
+
+    @Override
+    public boolean isServed()
+    {
+        return commands.isServed();
+    }
+
+    @Override
+    public long nextSequence()
+    {
+        return commands.nextSequence();
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed = true;
+        commands.close();
+    }
+}
