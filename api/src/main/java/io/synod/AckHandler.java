@@ -44,7 +44,7 @@ public interface AckHandler
      * Called when a command is in the log, but its result will not arrive. This applies only to appenders from
      * {@link OrderedLog#newSubmitter}.
      * <p>
-     * A result is lost if the session closed first, if the leader hosts no state machine, or if the members no longer
+     * A result is lost if the session closed first, if the leader runs no state machine, or if the members no longer
      * retain it. Members retain the last 16 MiB of results per session, which matters only if more than that is in
      * flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight when results
      * are long, so this requires a sudden change from short to long results.

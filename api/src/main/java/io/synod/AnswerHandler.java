@@ -27,6 +27,6 @@ public interface AnswerHandler
      */
     default void onRefused(final long queryId, final long reason)
     {
-        // Handlers need not implement this if all members host a state machine that never throws.
+        // Handlers need not implement this if all members run a state machine that never throws.
     }
 }

@@ -35,7 +35,7 @@ public interface Appender extends AutoCloseable
     /** The members already have {@code maxConnections} connected clients. */
     long CONNECTION_LIMIT = -9;
 
-    /** A query reached a member that hosts no state machine. */
+    /** A query reached a member that runs no state machine. */
     long NO_STATE_MACHINE = -10;
 
     /** The state machine threw an exception while running a query. */

@@ -2,8 +2,8 @@
 package io.synod;
 
 /**
- * Something that needs its client or node in order to close, such as a consumer that must commit and hand over.
- * Register it with {@link OrderedLog#closeFirst}.
+ * A resource that needs its client or node in order to close, such as a consumer that must commit its offsets and hand
+ * over its partitions. Register it with {@link OrderedLog#closeFirst}.
  */
 public interface Dependent
 {

@@ -105,9 +105,9 @@ public final class FromPosition extends DelegatingSubscription
         try
         {
             final int before = anchorsRead;
-            final int handed = commands.poll(limit) - (anchorsRead - before);
+            final int delivered = commands.poll(limit) - (anchorsRead - before);
             checkEnd();
-            return handed == 0 && anchorsRead != before ? commands.poll(limit) : handed;
+            return delivered == 0 && anchorsRead != before ? commands.poll(limit) : delivered;
         }
         catch (final LogTruncatedException ex)
         {
@@ -128,11 +128,11 @@ public final class FromPosition extends DelegatingSubscription
             {
                 final int before = anchorsRead;
                 final Duration wait = left.compareTo(END_CHECK_INTERVAL) < 0 ? left : END_CHECK_INTERVAL;
-                final int handed = commands.poll(limit, wait) - (anchorsRead - before);
+                final int delivered = commands.poll(limit, wait) - (anchorsRead - before);
                 checkEnd();
-                if (handed > 0 || !isChecked() && (left.isNegative() || left.isZero()))
+                if (delivered > 0 || !isChecked() && (left.isNegative() || left.isZero()))
                 {
-                    return handed;
+                    return delivered;
                 }
             }
             catch (final LogTruncatedException ex)

@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param name     the log's name.
  * @param id       identifies the log in its cluster. Ids are never reused, not even when a name is.
  * @param options  the log's current options.
- * @param replicas the ids of the members that host the log, in ascending order.
+ * @param replicas the ids of the members that have a replica, in ascending order.
  * @param state    what the cluster is doing with the log.
  */
 public record LogInfo(String name, int id, LogOptions options, List<Integer> replicas, State state)

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far a reader has got in a log. Store this instead of a bare sequence: sequences are used again when a log is
- * dropped and created again, or restored from a backup, so a reader that resumes at one could skip commands.
- * {@link OrderedLog#subscribe(LogPosition, CommandHandler)} checks that the log still has the last command that the
- * reader consumed.
+ * A reader's position in a log. Store this instead of a bare sequence: sequences are used again when a log is dropped
+ * and created again, or restored from a backup, so a reader that resumes at one could skip commands. {@link
+ * OrderedLog#subscribe(LogPosition, CommandHandler)} checks that the log still has the last command that the reader
+ * consumed.
  * <pre>{@code
  * save(LogPosition.after(log.logId(), sequence, timeNs).toString());     // in the handler
  * log.subscribe(LogPosition.parse(load()), handler);                      // at the next start

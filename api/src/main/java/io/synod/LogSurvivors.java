@@ -36,7 +36,7 @@ public record LogSurvivors(LogInfo log, boolean hasMajority, List<Replica> repli
     /**
      * One replica of the log.
      *
-     * @param member          the id of the member that hosts it.
+     * @param member the id of the member that has it.
      * @param state           its condition.
      * @param lastSequence    the last command that it has; 0 if it has none, or {@link #UNKNOWN}.
      * @param certainSequence the last command that it knows to be decided; 0 if there is none, or {@link #UNKNOWN}.

@@ -22,7 +22,7 @@ public interface MachineContext
      */
     LogOptions options();
 
-    /** Returns the id of the member that hosts this replica. */
+    /** Returns the id of the member that runs this replica. */
     int memberId();
 
     /**

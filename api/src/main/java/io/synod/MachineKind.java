@@ -20,10 +20,10 @@ public interface MachineKind
     ReplicatedStateMachine create(MachineContext context);
 
     /**
-     * Returns the handler through which one subscription reads a log of this kind. Override it if the log holds
-     * commands in another form than their senders gave them. Clients and nodes find the kind through
-     * {@link java.util.ServiceLoader}, so this has no effect for a kind that is only registered with a builder. The
-     * result of {@link Subscription#poll} also counts commands that the returned handler leaves out.
+     * Returns the handler through which one subscription reads a log of this kind. Override it if the log stores
+     * commands in another form than their senders gave them. Clients and nodes find the kind through {@link
+     * java.util.ServiceLoader}, so this has no effect for a kind that is only registered with a builder. The result of
+     * {@link Subscription#poll} also counts commands that the returned handler leaves out.
      *
      * @param log     the log that is subscribed to.
      * @param handler the application's handler.

@@ -45,7 +45,7 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Opens an appender that also receives the state machine's result for each command, once and despite failovers, in
-     * {@link AckHandler#onResult}. All members must host the same state machine.
+     * {@link AckHandler#onResult}. All members must run the same state machine.
      *
      * @return an appender that is not connected yet; {@link Appender#poll} connects it.
      */
@@ -244,7 +244,7 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Like {@link #listen(Start, Codec, Consumer)}, but retries, skips or sets aside the commands that fail.
+     * Like {@link #listen(Start, Codec, Consumer)}, but applies an error policy to the commands that fail.
      *
      * @param policy what to do if the handler throws, or a command cannot be decoded.
      * @param <T>    the type of the values.
@@ -256,7 +256,7 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Like {@link #listen(String, Start, Codec, Consumer)}, but retries, skips or sets aside the commands that fail.
+     * Like {@link #listen(String, Start, Codec, Consumer)}, but applies an error policy to the commands that fail.
      *
      * @param policy what to do if the handler throws, or a command cannot be decoded.
      * @param <T>    the type of the values.
@@ -295,7 +295,7 @@ public interface OrderedLog extends AutoCloseable
      * @param start where each subscriber starts.
      * @param codec decodes the commands; {@link Codec#bytes} passes them unchanged.
      * @param <T>   the type of the values.
-     * @return a publisher that holds no resources until it has a subscriber.
+     * @return a publisher that uses no resources until it has a subscriber.
      */
     default <T> Flow.Publisher<Message<T>> publisher(final Start start, final Codec<T> codec)
     {
@@ -402,7 +402,7 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Appends a command like {@link #append}, and returns the state machine's result. All members must host the state
+     * Appends a command like {@link #append}, and returns the state machine's result. All members must run the state
      * machine. The command is applied exactly once, and its result is delivered even across failovers.
      *
      * @param command the command. Do not change it before the future is done.

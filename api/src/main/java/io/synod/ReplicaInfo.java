@@ -6,7 +6,7 @@ import java.util.Objects;
 /**
  * One replica of a named log. The three numbers are -1 if it has not {@linkplain #hasResponded responded}.
  *
- * @param member        the id of the member that hosts it.
+ * @param member the id of the member that has it.
  * @param zone          the member's zone; empty if it has none.
  * @param role          what the replica does in its log.
  * @param bytes         the size of its journal and snapshots, which is measured every five seconds.

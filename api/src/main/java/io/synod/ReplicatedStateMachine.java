@@ -210,7 +210,7 @@ public interface ReplicatedStateMachine
         @Override
         default void close()
         {
-            // Snapshots that hold nothing need not implement this.
+            // Snapshots without resources need not implement this.
         }
     }
 

@@ -50,14 +50,14 @@ public interface Subscription extends AutoCloseable
         // Nodes and clients override this with a wait that needs no timer.
         while (!Thread.interrupted())
         {
-            final int handed = poll(limit);
-            if (handed == 0 && isClosed())
+            final int delivered = poll(limit);
+            if (delivered == 0 && isClosed())
             {
                 throw new SynodException(Reason.CLOSED, "the subscription or its log was closed");
             }
-            if (handed > 0 || System.nanoTime() - startNs >= timeoutNs)
+            if (delivered > 0 || System.nanoTime() - startNs >= timeoutNs)
             {
-                return handed;
+                return delivered;
             }
             TimeUnit.MILLISECONDS.sleep(1);
         }

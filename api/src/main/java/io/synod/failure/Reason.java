@@ -34,7 +34,7 @@ public enum Reason
     NOT_PERMITTED,
     /** A member runs a release that does not support the operation. */
     UNSUPPORTED,
-    /** The members do not host the state machine that the request is for. */
+    /** The members do not run the state machine that the request is for. */
     NO_STATE_MACHINE,
 
     /** The command or query exceeds the size limit. */

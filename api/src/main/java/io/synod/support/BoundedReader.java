@@ -12,13 +12,13 @@ public abstract class BoundedReader
     private final DirectBuffer buffer;
     private final ByteOrder order;
     private final int limit;
-    private int at;
+    private int position;
 
     protected BoundedReader(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order)
     {
         this.buffer = buffer;
         this.order = order;
-        at = offset;
+        position = offset;
         limit = offset + length;
     }
 
@@ -27,7 +27,7 @@ public abstract class BoundedReader
 
     protected final int remaining()
     {
-        return limit - at;
+        return limit - position;
     }
 
     public boolean readBoolean()
@@ -53,8 +53,8 @@ public abstract class BoundedReader
     /** Consumes the next int if it equals {@code number}, and returns whether it did. */
     public final boolean skipInt(final int number)
     {
-        final boolean isNext = limit - at >= Integer.BYTES && buffer.getInt(at, order) == number;
-        at += isNext ? Integer.BYTES : 0;
+        final boolean isNext = limit - position >= Integer.BYTES && buffer.getInt(position, order) == number;
+        position += isNext ? Integer.BYTES : 0;
         return isNext;
     }
 
@@ -74,7 +74,7 @@ public abstract class BoundedReader
 
     public final boolean isAtEnd()
     {
-        return at == limit;
+        return position == limit;
     }
 
     protected final String readUtf8(final int length)
@@ -91,7 +91,7 @@ public abstract class BoundedReader
         {
             throw overrun(length);
         }
-        at += length;
-        return at - length;
+        position += length;
+        return position - length;
     }
 }

@@ -46,17 +46,17 @@ public final class FieldWriter
     private int claim(final int more)
     {
         isTooLong |= more > limit - length;
-        final int at = length;
+        final int position = length;
         length += isTooLong ? 0 : more;
-        return at;
+        return position;
     }
 
     public FieldWriter writeByte(final int value)
     {
-        final int at = claim(Byte.BYTES);
+        final int position = claim(Byte.BYTES);
         if (!isTooLong)
         {
-            buffer.putByte(at, (byte)value);
+            buffer.putByte(position, (byte)value);
         }
         return this;
     }
@@ -68,20 +68,20 @@ public final class FieldWriter
 
     public FieldWriter writeInt(final int value)
     {
-        final int at = claim(Integer.BYTES);
+        final int position = claim(Integer.BYTES);
         if (!isTooLong)
         {
-            buffer.putInt(at, value, ORDER);
+            buffer.putInt(position, value, ORDER);
         }
         return this;
     }
 
     public FieldWriter writeLong(final long value)
     {
-        final int at = claim(Long.BYTES);
+        final int position = claim(Long.BYTES);
         if (!isTooLong)
         {
-            buffer.putLong(at, value, ORDER);
+            buffer.putLong(position, value, ORDER);
         }
         return this;
     }
@@ -90,10 +90,10 @@ public final class FieldWriter
     public FieldWriter writeBytes(final byte[] bytes)
     {
         writeInt(bytes == null ? -1 : bytes.length);
-        final int at = claim(bytes == null ? 0 : bytes.length);
+        final int position = claim(bytes == null ? 0 : bytes.length);
         if (!isTooLong && bytes != null)
         {
-            buffer.putBytes(at, bytes);
+            buffer.putBytes(position, bytes);
         }
         return this;
     }
@@ -104,19 +104,19 @@ public final class FieldWriter
     }
 
     /** Overwrites a byte that was written earlier. */
-    public void setByte(final int at, final int value)
+    public void setByte(final int position, final int value)
     {
-        buffer.putByte(at, (byte)value);
+        buffer.putByte(position, (byte)value);
     }
 
-    public void setInt(final int at, final int value)
+    public void setInt(final int position, final int value)
     {
-        buffer.putInt(at, value, ORDER);
+        buffer.putInt(position, value, ORDER);
     }
 
-    public void setLong(final int at, final long value)
+    public void setLong(final int position, final long value)
     {
-        buffer.putLong(at, value, ORDER);
+        buffer.putLong(position, value, ORDER);
     }
 
     /** Truncates the message to the given length. */

@@ -54,12 +54,12 @@ public final class AdminRequests implements AdminReplyInbox
         boolean onReply(int memberId, T reply);
     }
 
-    /** The reply to a membership change: the slot of the change, or a code of {@code Proposal}. */
+    /** The reply to a membership change. The result is the slot of the change, or a code of {@code Proposal}. */
     public record Changed(long result, boolean isDecided)
     {
     }
 
-    /** The reply about a named subscription: its position and 0, or a code of {@code Proposal}. */
+    /** The reply about a named subscription. The result is 0 on success, and otherwise a code of {@code Proposal}. */
     public record Positioned(SavedPosition position, long result)
     {
     }
@@ -164,7 +164,7 @@ public final class AdminRequests implements AdminReplyInbox
             return false;
         }
         // Administrators reconnect on a retry, because the member may have dropped an unpolled connection. Other
-        // clients must check the formation first, so that a position is not saved in a replacement cluster.
+        // clients must first check which cluster responds, so that a position is not saved in a replacement cluster.
         final boolean connects = members.isAdministrator() && sentNs[memberId] != LONG_AGO;
         return (!connects || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
     }
@@ -186,7 +186,7 @@ public final class AdminRequests implements AdminReplyInbox
         return repliedNonce == nonce && isWaiting() && memberId <= Ballot.MAX_MEMBER_ID;
     }
 
-    /** Returns a throwaway object for a reply to an earlier request. */
+    /** Returns the status parts received from a member; a throwaway object for a reply to an earlier request. */
     private StatusParts partsOf(final int memberId, final long repliedNonce)
     {
         if (!isCurrent(memberId, repliedNonce))

@@ -23,17 +23,17 @@ import io.synod.transport.client.SessionEnd;
 @Internal
 public final class ClientCore extends MemberCore
 {
-    /** For a client that offers no commands. */
+    /** The handler for a client that offers no commands. */
     public static final AckHandler NO_COMMANDS = (requestId, sequence, durability) ->
     {
     };
 
-    /** For a client that asks no queries. */
+    /** The handler for a client that sends no queries. */
     public static final AnswerHandler NO_QUERIES = (queryId, sequence, buffer, offset, length) ->
     {
     };
 
-    /** The leader runs a release without atomic appends. */
+    /** The code for an atomic append to a leader whose release does not support them. */
     public static final long UNSUPPORTED = -100;
 
     private final SessionRequest sessionRequest;
@@ -46,14 +46,14 @@ public final class ClientCore extends MemberCore
     /** Null unless the sessions are a producer's. */
     private ProducerCore producer;
     /**
-     * Whether the leader has closed a producer's session without a request, which it does only for a group that is too
+     * Whether the leader has closed a producer's session unasked, which it does only for an atomic append that is too
      * large for an entry.
      */
     private boolean wasGroupRejected;
     private long knownChanges;
 
     /**
-     * Starts without a session.
+     * Creates a client that has no session yet.
      *
      * @param nearest          the member for queries that any member may answer; {@link Members#NOBODY} for none.
      * @param maxRequests      the maximum number of unacknowledged requests; a power of two.
@@ -111,11 +111,7 @@ public final class ClientCore extends MemberCore
         commands.wantAnswers();
     }
 
-    /**
-     * Offers a command, as {@link Appender#offer}. Opens a session if there is none.
-     *
-     * @return a request id, or a code of {@link Appender}.
-     */
+    /** As {@link Appender#offer}. Opens a session if there is none. */
     public long offer(final DirectBuffer buffer, final int offset, final int length)
     {
         wantSession();
@@ -149,18 +145,18 @@ public final class ClientCore extends MemberCore
         final long firstNumber, final DirectBuffer buffer, final int offset, final int length, final int count)
     {
         final long code = producer.failure() != null ? ProducerCore.FAILED :
-            sessionId() == 0 ? obstacle() : producer.judge(firstNumber, count, commands.size());
+            sessionId() == 0 ? obstacle() : producer.validate(firstNumber, count, commands.size());
         return code != 0 ? code : count == 1 ? offer(buffer, offset, length) : offerAll(buffer, offset, length, count);
     }
 
-    /** Sends the commands offered since the last step. Call this before the connection does its work. */
+    /** Sends the commands offered since the last poll. Call this before the connection does its work. */
     public int flush()
     {
         return commands.flush();
     }
 
     /**
-     * Sets the time and the handlers. Call this before messages of members are handed to this inbox.
+     * Sets the time and the handlers. Call this before passing members' messages to this inbox.
      *
      * @param now          monotonic time in nanoseconds.
      * @param ackHandler   gets the outcomes of commands until the next call.
@@ -192,7 +188,7 @@ public final class ClientCore extends MemberCore
         {
             knownChanges = members.changes();
             commands.rewind();
-            sessionRequest.hurry();
+            sessionRequest.clearRetryTimer();
         }
         if (members.leader() == Members.NOBODY || !isSessionWanted)
         {
@@ -217,9 +213,9 @@ public final class ClientCore extends MemberCore
     }
 
     /**
-     * Rejects the oldest request or group, which this leader would not accept. A session's requests have no gaps, and
-     * another leader may have stored those already sent. So if any was sent, the session is closed first, and the
-     * request is rejected in the next session.
+     * Rejects the oldest request or atomic append, which this leader would not accept. A session's requests have no
+     * gaps, and another leader may have stored those already sent. So if any request was sent, the session is closed
+     * first, and the request is rejected in the next session.
      */
     private int refuseFirst(final long reason)
     {
@@ -231,30 +227,19 @@ public final class ClientCore extends MemberCore
         return 1;
     }
 
-    /**
-     * As {@link Appender#outcomeOf}.
-     *
-     * @return its sequence, or a code of {@link Appender}.
-     */
+    /** As {@link Appender#outcomeOf}. */
     public long outcomeOf(final long requestId)
     {
         return commands.outcomeOf(requestId);
     }
 
-    /**
-     * As {@link Appender#obstacle}.
-     *
-     * @return a code of {@link Appender}; 0 if there is no obstacle.
-     */
+    /** As {@link Appender#obstacle}. */
     public long obstacle()
     {
         return sessionId() == 0 && members.leader() != Members.NOBODY ? sessionRequest.obstacle() : members.obstacle();
     }
 
-    /**
-     * Asks the leader to close the session. Call this again, with {@link #work} and the messages of members, until it
-     * returns true.
-     */
+    /** Asks the leader to close the session. Repeat this call, and keep polling, until it returns true. */
     public boolean closeSession()
     {
         // The producer may continue on another connection, which a late response to this one must not disturb.
@@ -266,11 +251,7 @@ public final class ClientCore extends MemberCore
         return sessionId() == 0;
     }
 
-    /**
-     * Whether commands can be offered and sent.
-     *
-     * @return true if a session is open and a leader known.
-     */
+    /** Whether a session is open and a leader is known, so that commands can be offered and sent. */
     public boolean isConnected()
     {
         return sessionId() != 0 && members.leader() != Members.NOBODY;
@@ -306,7 +287,7 @@ public final class ClientCore extends MemberCore
     @Override
     public void onMemberState(final int memberId, final MemberState state)
     {
-        if (members.noteCluster(state))
+        if (members.checkReplaced(state))
         {
             // The new cluster may lack acknowledged commands, and may have given this session id to another client.
             onSessionClosed(memberId, sessionId(), SessionEnd.UNKNOWN);
@@ -316,7 +297,7 @@ public final class ClientCore extends MemberCore
         members.onMemberState(memberId, state);
         if (!wasServing && members.isServing(memberId))
         {
-            queries.onReturned(memberId);
+            queries.onReconnected(memberId);
         }
     }
 
@@ -434,7 +415,7 @@ public final class ClientCore extends MemberCore
         }
         else if (source == sessionId())
         {
-            // The leader hosts no state machine, so the acknowledged commands will get no answers.
+            // The leader runs no state machine, so the acknowledged commands will get no answers.
             commands.onAnswersLost();
         }
     }

@@ -2,8 +2,8 @@
 package io.synod.client;
 
 /**
- * The intervals of a client's keep-alives and connection attempts. They grow with the number of clients that share the
- * channels, so that thousands of idle clients cost the members little.
+ * The intervals of a client's keep-alives and connection attempts. They grow with the number of clients that share this
+ * process's channels to the members, so that thousands of idle clients cost the members little.
  */
 final class KeepAliveIntervals
 {
@@ -16,7 +16,7 @@ final class KeepAliveIntervals
     /** The multiplier for hashing the time (Knuth, "The Art of Computer Programming", 6.4). */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    /** The shared interval for named logs, where each keep-alive makes the member visit another log. */
+    /** Like {@link #SHARED_INTERVAL_NS}, for named logs, where each keep-alive makes the member run another log. */
     private static final long NAMED_INTERVAL_NS = 4_000_000L;
 
     private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
@@ -24,7 +24,7 @@ final class KeepAliveIntervals
     private final MemberLinks links;
     private final ClientTimes times;
     private final long sharedIntervalNs;
-    /** As reported by a member; 0 until then. */
+    /** The session timeout that a member has reported; 0 before the first report. */
     private long sessionTimeoutNs;
 
     KeepAliveIntervals(final MemberLinks links, final ClientTimes times)
@@ -39,7 +39,10 @@ final class KeepAliveIntervals
         sessionTimeoutNs = timeoutNs;
     }
 
-    /** Added to the interval of keep-alives: up to a quarter of the session timeout. */
+    /**
+     * The time added to the keep-alive interval when many clients share the channels: up to a quarter of the session
+     * timeout.
+     */
     private long addedNs()
     {
         return Math.max(0, Math.min(links.sharers() * sharedIntervalNs, sessionTimeoutNs / 4) -
@@ -55,10 +58,10 @@ final class KeepAliveIntervals
      * The interval between attempts to connect to a replica of a named log. It starts short, because a log that was
      * just created opens within milliseconds. It grows longer if the client already has a leader.
      */
-    long searchIntervalNs(final long soughtNs, final boolean hasLeader)
+    long searchIntervalNs(final long connectingNs, final boolean hasLeader)
     {
         final long firstNs = Math.max(FIRST_SEARCH_INTERVAL_NS, links.sharers() * SHARED_INTERVAL_NS);
-        return Math.min(Math.max(firstNs, soughtNs / 4),
+        return Math.min(Math.max(firstNs, connectingNs / 4),
             hasLeader ? memberTimeoutNs() : connectIntervalNs());
     }
 
@@ -70,7 +73,7 @@ final class KeepAliveIntervals
             Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 
-    /** Extended like the keep-alive interval, because an idle member sends only responses to keep-alives. */
+    /** The member timeout grows with the keep-alive interval, because an idle member only responds to keep-alives. */
     long memberTimeoutNs()
     {
         return times.memberTimeoutNs() + addedNs();

@@ -16,17 +16,17 @@ final class KnownMember
     boolean isRefusing;
     boolean knowsPositions;
     long leaderBallot = Ballot.NONE;
-    /** The membership that it last reported; null until then. */
+    /** The membership that the member last reported; null before its first report. */
     ClusterMembers cluster;
     long heardNs = LONG_AGO;
     long connectSentNs = LONG_AGO;
     /** When the first unanswered Connect message was sent; {@link #LONG_AGO} if there is none. */
-    long soughtSinceNs = LONG_AGO;
+    long connectingSinceNs = LONG_AGO;
     long keepAliveSentNs = LONG_AGO;
     /** When the last part of a long answer arrived. */
     long partNs = LONG_AGO;
     long decidedSequence;
-    /** The refusal code, if this member leads. */
+    /** Why the member rejects this client, as a code of {@code Refusals}. It is recorded only for a leader. */
     int refusal;
 
     KnownMember(final int memberId)

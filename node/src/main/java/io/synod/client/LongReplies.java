@@ -30,7 +30,7 @@ final class LongReplies
             bytes = new UnsafeBuffer(new byte[first.totalLength()]);
         }
 
-        private boolean goesOnWith(final AnswerPart part)
+        private boolean continuesWith(final AnswerPart part)
         {
             return part.partOffset() == length && part.totalLength() == bytes.capacity() &&
                 part.source() == source && part.requestId() == requestId && part.result() == result;
@@ -38,28 +38,26 @@ final class LongReplies
     }
 
     /** The incomplete answers, by member; null until the first part arrives. */
-    private Int2ObjectHashMap<Answer> begun;
+    private Int2ObjectHashMap<Answer> incomplete;
 
     /**
-     * Adds the next part from a member.
-     *
-     * @param part  its contents are copied.
-     * @param inbox gets the answer once it is complete. If a part is lost, the answer must be requested again.
+     * Copies the next part from a member, and passes the answer to the inbox once it is complete. If a part is lost,
+     * the answer must be requested again.
      */
     void add(final int memberId, final AnswerPart part, final ReplyInbox inbox)
     {
-        if (begun == null)
+        if (incomplete == null)
         {
-            begun = new Int2ObjectHashMap<>();
+            incomplete = new Int2ObjectHashMap<>();
         }
         if (part.partOffset() == 0)
         {
-            begun.put(memberId, new Answer(part));
+            incomplete.put(memberId, new Answer(part));
         }
-        final Answer answer = begun.get(memberId);
-        if (answer == null || !answer.goesOnWith(part))
+        final Answer answer = incomplete.get(memberId);
+        if (answer == null || !answer.continuesWith(part))
         {
-            begun.remove(memberId);
+            incomplete.remove(memberId);
             return;
         }
         answer.bytes.putBytes(answer.length, part.buffer(), part.offset(), part.length());
@@ -68,7 +66,7 @@ final class LongReplies
         {
             return;
         }
-        begun.remove(memberId);
+        incomplete.remove(memberId);
         if (answer.requestId == AnswerPart.QUERY)
         {
             inbox.onMachineAnswer(memberId, answer.source, answer.result, answer.bytes, 0, answer.length);
@@ -76,7 +74,7 @@ final class LongReplies
         else
         {
             // Only a leader answers commands, so an earlier leader's partial answer will never complete.
-            begun.values().removeIf(other -> other.requestId != AnswerPart.QUERY);
+            incomplete.values().removeIf(other -> other.requestId != AnswerPart.QUERY);
             inbox.onResult(
                 memberId, answer.source, answer.requestId, answer.result, answer.bytes, 0, answer.length);
         }

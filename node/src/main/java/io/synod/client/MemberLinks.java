@@ -9,11 +9,7 @@ import io.synod.transport.client.RequestOutbox;
 @Internal
 public interface MemberLinks
 {
-    /**
-     * The ids of the members.
-     *
-     * @return the same array until the membership changes.
-     */
+    /** Returns the ids of the members, in the same array until the membership changes. */
     int[] memberIds();
 
     /**
@@ -26,17 +22,15 @@ public interface MemberLinks
     }
 
     /**
-     * A different cluster now responds, perhaps one restored from a backup. The known membership is obsolete, and
-     * epochs may restart at 1.
-     *
-     * @param formation the new cluster's formation id.
+     * Called when a different cluster responds, perhaps one restored from a backup. The known membership is obsolete,
+     * and epochs may restart at 1. A formation id identifies a cluster or log from its creation or restore.
      */
     default void replaced(final long formation)
     {
         // Only links over a network can change.
     }
 
-    /** A member has reported the formation of its log, which is not 0. */
+    /** Called when a member has reported the formation id of its log, which is not 0. */
     default void onFormation(final long formation)
     {
         // Only the links to a named log compare it with what other connections have seen.
@@ -48,7 +42,7 @@ public interface MemberLinks
         return false;
     }
 
-    /** Bytes that a subscription may have in flight and waiting; 0 if it has its own stream, and needs no credit. */
+    /** The flow control window of a subscription, in bytes; 0 if the subscription has a dedicated stream. */
     default int creditWindow()
     {
         return 0;
@@ -58,9 +52,8 @@ public interface MemberLinks
     int maxCommandLength();
 
     /**
-     * The maximum size of a batch of commands, so that it fits into one datagram.
-     *
-     * @return a length as in {@link RequestOutbox#sendAppendBatch}; 0 if commands should not be batched.
+     * The maximum length of a batch for {@link RequestOutbox#sendAppendBatch}, so that it fits into one datagram; 0 if
+     * commands should not be batched.
      */
     int maxBatchLength(int memberId);
 
@@ -81,26 +74,15 @@ public interface MemberLinks
         return false;
     }
 
-    /**
-     * The number of clients that share these channels, at least 1. The more there are, the fewer keep-alives each
-     * sends.
-     */
+    /** The number of clients that share these channels, at least 1. With more clients, each sends fewer keep-alives. */
     default int sharers()
     {
         return 1;
     }
 
-    /**
-     * Sends messages to a member.
-     *
-     * @return valid until the next call; do not keep it.
-     */
+    /** Returns the outbox for messages to a member. It is valid only until the next call. */
     RequestOutbox outbox(int memberId);
 
-    /**
-     * Sends this client's response channel to a member.
-     *
-     * @return false under back pressure, or if the channel is not known yet.
-     */
+    /** Sends this client's response channel to a member. False under back pressure, or if the channel is unknown. */
     boolean sendConnect(int memberId);
 }

@@ -23,7 +23,7 @@ public final class Members
     public static final int NOBODY = -1;
 
     private final MemberLinks links;
-    private final KeepAliveIntervals pace;
+    private final KeepAliveIntervals intervals;
     private KnownMember[] members = {};
     private int[] memberIds = {};
     private final KnownMember[] memberOf = new KnownMember[Ballot.MAX_MEMBER_ID + 1];
@@ -35,7 +35,7 @@ public final class Members
     private int maxInFlight;
     private boolean isJournalFull;
     private boolean knowsProducers = true;
-    /** 0 until a member has answered. */
+    /** The formation id, which changes when the cluster is created again or restored; 0 until a member has answered. */
     private long formation;
     private boolean wasReplaced;
     private boolean isAdministrator;
@@ -43,13 +43,14 @@ public final class Members
     public Members(final MemberLinks links, final ClientTimes times)
     {
         this.links = links;
-        pace = new KeepAliveIntervals(links, times);
-        takeIds();
+        intervals = new KeepAliveIntervals(links, times);
+        rebuildTable();
     }
 
     /**
      * Marks this as an administrative client, which is polled only while it has a request. Each retry reconnects. A
-     * member can hold only a few rejected connections, so reconnecting to one that rejects clients is slowed down.
+     * member keeps only a few rejected connections open, so the client reconnects less often to a member that rejects
+     * clients.
      */
     public void asAdministrator()
     {
@@ -62,7 +63,7 @@ public final class Members
     }
 
     /** Rebuilds the member table from the links. */
-    private void takeIds()
+    private void rebuildTable()
     {
         memberIds = links.memberIds();
         members = new KnownMember[memberIds.length];
@@ -115,9 +116,9 @@ public final class Members
     /**
      * Returns whether a member belongs to a different cluster than earlier responses came from: a new one at the same
      * addresses, perhaps restored from a backup. If so, the old cluster's state is discarded. Members of the first
-     * release do not report their cluster.
+     * release do not report a formation id.
      */
-    boolean noteCluster(final MemberState state)
+    boolean checkReplaced(final MemberState state)
     {
         final boolean isReplaced = formation != 0 && state.formation() != 0 && state.formation() != formation;
         if (state.formation() != 0)
@@ -153,7 +154,7 @@ public final class Members
     {
         if (links.memberIds() != memberIds)
         {
-            takeIds();
+            rebuildTable();
         }
         int sent = 0;
         for (final KnownMember member : members)
@@ -162,38 +163,40 @@ public final class Members
             {
                 member.refusal = Refusals.NONE;
                 member.isRefusing = false;
-                lose(member);
+                markDisconnected(member);
             }
             else
             {
-                sent += say(member, sessionId, ackedThrough);
+                sent += sendDue(member, sessionId, ackedThrough);
             }
         }
         return sent;
     }
 
-    private int say(final KnownMember member, final long sessionId, final long ackedThrough)
+    private int sendDue(final KnownMember member, final long sessionId, final long ackedThrough)
     {
-        if (member.isServing && nowNs - member.heardNs >= pace.memberTimeoutNs())
+        if (member.isServing && nowNs - member.heardNs >= intervals.memberTimeoutNs())
         {
-            lose(member);
+            markDisconnected(member);
         }
         if (!member.isServing)
         {
             if (nowNs - member.connectSentNs >= connectIntervalNs(member) && links.sendConnect(member.memberId))
             {
-                member.soughtSinceNs = member.soughtSinceNs == KnownMember.LONG_AGO ? nowNs : member.soughtSinceNs;
+                member.connectingSinceNs = member.connectingSinceNs == KnownMember.LONG_AGO ? nowNs :
+                    member.connectingSinceNs;
                 member.connectSentNs = nowNs;
                 return 1;
             }
             return 0;
         }
-        // Immediately after connecting: the session may be about to expire, or the response reports that it has.
+        // The first keep-alive follows the connection immediately: the session may be about to expire, and the response
+        // reports if it already has.
         final boolean isDue = sessionId != 0 && !member.isSessionReported ||
-            pace.isKeepAliveDue(member.keepAliveSentNs, nowNs);
+            intervals.isKeepAliveDue(member.keepAliveSentNs, nowNs);
         if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
         {
-            member.keepAliveSentNs = pace.keepAliveSentNs(nowNs);
+            member.keepAliveSentNs = intervals.keepAliveSentNs(nowNs);
             member.isSessionReported |= sessionId != 0;
             return 1;
         }
@@ -204,10 +207,11 @@ public final class Members
     {
         if (isAdministrator && member.isRefusing)
         {
-            return pace.memberTimeoutNs();
+            return intervals.memberTimeoutNs();
         }
-        return links.isNamedLog() && member.soughtSinceNs != KnownMember.LONG_AGO ?
-            pace.searchIntervalNs(nowNs - member.soughtSinceNs, leader != NOBODY) : pace.connectIntervalNs();
+        return links.isNamedLog() && member.connectingSinceNs != KnownMember.LONG_AGO ?
+            intervals.searchIntervalNs(nowNs - member.connectingSinceNs, leader != NOBODY) :
+            intervals.connectIntervalNs();
     }
 
     /** Handles a member's state, which names the leader. */
@@ -219,20 +223,20 @@ public final class Members
             return;
         }
         member.heardNs = nowNs;
-        pace.sessionTimeoutNs(state.sessionTimeoutNs());
+        intervals.sessionTimeoutNs(state.sessionTimeoutNs());
         member.refusal = state.isLeader() ? state.refusal() : Refusals.NONE;
         member.isRefusing = state.refusal() != Refusals.NONE;
         member.knowsPositions = state.knowsPositions();
         member.leaderBallot = state.leaderBallot();
         if (member.isRefusing)
         {
-            lose(member);
+            markDisconnected(member);
             return;
         }
         if (!member.isServing)
         {
             member.isServing = true;
-            member.soughtSinceNs = KnownMember.LONG_AGO;
+            member.connectingSinceNs = KnownMember.LONG_AGO;
             member.keepAliveSentNs = nowNs;
             member.isSessionReported = false;
             changes += memberId == leader ? 1 : 0;
@@ -263,8 +267,8 @@ public final class Members
         }
     }
 
-    /** The member is unreachable or rejects this client, so it must be connected again. */
-    private void lose(final KnownMember member)
+    /** Called when a member is unreachable or rejects this client, which must then connect again. */
+    private void markDisconnected(final KnownMember member)
     {
         member.isServing = false;
         if (member.memberId == leader)
@@ -328,11 +332,7 @@ public final class Members
         return memberOf[memberId].knowsPositions;
     }
 
-    /**
-     * Why no request can be sent to the leader now.
-     *
-     * @return a code of {@link Appender}; 0 if there is no obstacle.
-     */
+    /** Why no request can be sent to the leader now: a code of {@link Appender}, or 0 if there is no obstacle. */
     public long obstacle()
     {
         if (leader != NOBODY)
@@ -349,11 +349,7 @@ public final class Members
         return changes;
     }
 
-    /**
-     * Whether a member serves this client.
-     *
-     * @return true if it has answered within the member timeout.
-     */
+    /** Whether a member has accepted this client, and has responded within the member timeout. */
     public boolean isServing(final int memberId)
     {
         return find(memberId) != null && memberOf[memberId].isServing;
@@ -374,11 +370,7 @@ public final class Members
         return nowNs - memberOf[memberId].partNs < withinNs;
     }
 
-    /**
-     * The serving members that, by their last report, have not decided a sequence.
-     *
-     * @return a {@link MemberSet}.
-     */
+    /** The {@link MemberSet} of serving members that, by their last report, have not decided a sequence. */
     long behind(final long sequence)
     {
         long behind = MemberSet.EMPTY;
@@ -393,11 +385,7 @@ public final class Members
         return behind;
     }
 
-    /**
-     * The members that, by their last report, know no leader. Decisions may not reach them.
-     *
-     * @return a {@link MemberSet}.
-     */
+    /** The {@link MemberSet} of members that last reported no leader. Decisions may not reach them. */
     long leaderless()
     {
         long leaderless = MemberSet.EMPTY;
@@ -412,11 +400,8 @@ public final class Members
     }
 
     /**
-     * A member that serves this client.
-     *
-     * @param afterMemberId chosen only if no other member serves this client.
-     * @param except        members that are not chosen, as in {@link MemberSet}.
-     * @return {@link #NOBODY} if there is none.
+     * Returns the next serving member after {@code afterMemberId} in round-robin order, or {@link #NOBODY}. Members in
+     * the {@link MemberSet} {@code except} are skipped.
      */
     public int nextServing(final int afterMemberId, final long except)
     {

@@ -10,14 +10,12 @@ final class Outcomes
 {
     private static final int REMEMBERED = 1 << 14;
 
-    /** Its length is a power of two. It holds all outcomes until it reaches its maximum length, and is then a ring. */
+    /**
+     * Its length is a power of two. It contains all outcomes until it reaches its maximum length, and is then a ring.
+     */
     private long[] outcomes = new long[16];
 
-    /**
-     * Sets the outcome of a request.
-     *
-     * @param outcome its sequence, or a code of {@link Appender}.
-     */
+    /** An outcome is the request's sequence, or a code of {@link Appender}. */
     void put(final long requestId, final long outcome)
     {
         while (requestId >= outcomes.length && outcomes.length < REMEMBERED)
@@ -27,11 +25,7 @@ final class Outcomes
         outcomes[(int)requestId & outcomes.length - 1] = outcome;
     }
 
-    /**
-     * Reads the outcome of a request.
-     *
-     * @return its sequence, or a code of {@link Appender}.
-     */
+    /** {@code first} is the oldest unacknowledged request id, and {@code next} is the next id to be issued. */
     long get(final long requestId, final long first, final long next)
     {
         if (requestId < 1 || requestId >= next)

@@ -12,7 +12,7 @@ import io.synod.transport.client.AckRuns;
 
 /**
  * A client's commands, from the offer until their outcome and the state machine's answer are reported. They are sent to
- * the leader in order, and resent until they are acknowledged.
+ * the leader in order, and resent until they are acknowledged. A <i>group</i> is the commands of one atomic append.
  * <p>
  * If a session ends early, the outcome of the requests sent in it stays unknown. Unsent requests go to the next
  * session. A producer's next session reports which requests were stored, so a producer has no unknown outcomes.
@@ -70,15 +70,11 @@ final class PendingCommands
         return window.size();
     }
 
-    /**
-     * The longest command that can be offered now, in bytes.
-     *
-     * @return the minimum of the leader's limit, a frame's payload, and the size of the request buffer.
-     */
+    /** The longest command in bytes: the minimum of the leader's limit, a frame's payload and the request buffer. */
     int maxCommandLength()
     {
-        final int taken = members.maxCommandLength() == 0 ? maxCommandLength : members.maxCommandLength();
-        return Math.min(taken, Math.min(links.maxCommandLength(), maxBytes - RequestWindow.HEAD_LENGTH));
+        final int leaderLimit = members.maxCommandLength() == 0 ? maxCommandLength : members.maxCommandLength();
+        return Math.min(leaderLimit, Math.min(links.maxCommandLength(), maxBytes - RequestWindow.HEAD_LENGTH));
     }
 
     void onTime(final long now, final AckHandler ackHandler)
@@ -100,7 +96,7 @@ final class PendingCommands
         {
             return Appender.TOO_LONG;
         }
-        final long requestId = answers.hasRoom(window.nextRequestId()) ? window.add(buffer, offset, length) : 0;
+        final long requestId = answers.hasCapacity(window.nextRequestId()) ? window.add(buffer, offset, length) : 0;
         if (requestId == 0)
         {
             return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
@@ -112,7 +108,7 @@ final class PendingCommands
         }
         else
         {
-            answers.take(requestId, nowNs);
+            answers.markDone(requestId, nowNs);
         }
         sender.sendReady(maxCommandLength(), nowNs);
         return requestId;
@@ -130,7 +126,7 @@ final class PendingCommands
             return Appender.TOO_LONG;
         }
         final long firstId =
-            answers.hasRoom(window.nextRequestId() + count - 1) ? window.addAll(list, offset, length, count) : 0;
+            answers.hasCapacity(window.nextRequestId() + count - 1) ? window.addAll(list, offset, length, count) : 0;
         if (firstId == 0)
         {
             return members.isJournalFull() ? Appender.JOURNAL_FULL : Appender.BACK_PRESSURED;
@@ -138,7 +134,7 @@ final class PendingCommands
         for (long requestId = firstId; requestId < firstId + count; requestId++)
         {
             outcomes.put(requestId, Appender.PENDING);
-            answers.take(requestId, nowNs);
+            answers.markDone(requestId, nowNs);
         }
         sender.sendReady(maxCommandLength(), nowNs);
         return firstId;
@@ -196,7 +192,7 @@ final class PendingCommands
             window.removeFirst();
             sender.skipRemoved();
             outcomes.put(requestId, reason);
-            answers.take(requestId, nowNs);
+            answers.markDone(requestId, nowNs);
             handler.onRefused(requestId, reason);
         }
     }
@@ -231,16 +227,16 @@ final class PendingCommands
             for (int k = 0; k < runs.requests(i); k++)
             {
                 // Skip duplicates, and requests that follow one whose acknowledgement was lost.
-                final long place = first + k - window.firstRequestId();
-                if (place >= 0 && !window.isEmpty() && place < window.groupSize(window.firstRequestId()))
+                final long indexInGroup = first + k - window.firstRequestId();
+                if (indexInGroup >= 0 && !window.isEmpty() && indexInGroup < window.groupSize(window.firstRequestId()))
                 {
-                    acknowledgeFirst(runs.firstSequence(i) + k - place, durability);
+                    acknowledgeFirst(runs.firstSequence(i) + k - indexInGroup, durability);
                 }
             }
         }
     }
 
-    /** Completes the oldest request or group. A group is one entry, so any of its acknowledgements counts for all. */
+    /** Completes the oldest request or group. A group is one entry, so one acknowledgement covers all of it. */
     private void acknowledgeFirst(final long firstSequence, final Acknowledged durability)
     {
         for (int i = 0, size = window.groupSize(window.firstRequestId()); i < size; i++)
@@ -271,7 +267,7 @@ final class PendingCommands
         if (isNew && id < window.nextRequestId())
         {
             resultThrough = Math.max(resultThrough, id);
-            answers.take(id, length, nowNs);
+            answers.markDone(id, length, nowNs);
             answer.wrap(buffer, 0, offset + length);
             handler.onResult(id, sequence, answer, offset, length);
             answer.wrap(answer, 0, 0);
@@ -294,16 +290,16 @@ final class PendingCommands
         answers.onPart(nowNs);
     }
 
-    /** The acknowledged requests will get no more answers. */
+    /** Called when the acknowledged requests will get no more answers. */
     void onAnswersLost()
     {
-        answers.lose(window.firstRequestId() - 1, handler, nowNs);
+        answers.reportLost(window.firstRequestId() - 1, handler, nowNs);
     }
 
     /** As {@link #onAnswersLost()}, up to and including a request as the leader numbers it. */
     void onAnswersLost(final long throughRequest)
     {
-        answers.lose(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
+        answers.reportLost(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
     }
 
     /** Reports the outcomes that the end of the session leaves unknown. */
@@ -316,7 +312,7 @@ final class PendingCommands
             final long requestId = window.firstRequestId();
             window.removeFirst();
             outcomes.put(requestId, Appender.UNKNOWN);
-            answers.take(requestId, nowNs);
+            answers.markDone(requestId, nowNs);
             handler.onUnknown(requestId);
         }
     }

@@ -6,17 +6,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.transport.client.MachineReplies;
 
-/** A client's unanswered query. The object is reused once it is neither waiting nor due. */
+/** A client's unanswered query. The object is reused once it neither waits for an answer nor is queued to be sent. */
 final class PendingQuery
 {
     /** The nonce includes the query's index, so that an answer finds its query without a search. */
-    static final int PLACE_BITS = 12;
+    static final int INDEX_BITS = 12;
 
     /** Larger buffers are not kept for reuse. */
     private static final int SPARE_LENGTH = 256;
 
     final UnsafeBuffer text = new UnsafeBuffer(0, 0);
-    final int place;
+    final int index;
     private byte[] array = {};
     long id;
     long leastSequence;
@@ -24,18 +24,18 @@ final class PendingQuery
     int sentTo;
     boolean isWaiting;
     boolean isDue;
-    /** Whether it was sent and can be answered now, so that its answer may soon need buffer space. */
-    boolean isUnderWay;
+    /** Whether the query was sent and can be answered now, so that its answer may soon need buffer space. */
+    boolean isInFlight;
 
-    PendingQuery(final int place)
+    PendingQuery(final int index)
     {
-        this.place = place;
+        this.index = index;
     }
 
-    /** Negative, because members use the same field for session ids, which are positive. */
+    /** The id that the answer echoes. It is negative, because the same field carries the positive session ids. */
     long nonce()
     {
-        return Long.MIN_VALUE | id << PLACE_BITS | place;
+        return Long.MIN_VALUE | id << INDEX_BITS | index;
     }
 
     static boolean isNonce(final long source)
@@ -43,7 +43,7 @@ final class PendingQuery
         return source < 0;
     }
 
-    void take(final DirectBuffer buffer, final int offset, final int length)
+    void copyFrom(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length > array.length)
         {

@@ -22,16 +22,16 @@ import io.synod.session.RecentSequences;
 @Internal
 public final class ProducerCore
 {
-    /** All commands of an append are in the log already. */
+    /** The code for an append whose commands are all in the log already. */
     public static final long DUPLICATE = -101;
 
-    /** An append leaves a gap, or has both old and new numbers. */
+    /** The code for an append that leaves a gap, or has both old and new numbers. */
     public static final long OUT_OF_ORDER = -102;
 
-    /** An append continues numbers that the log does not know. */
+    /** The code for an append that continues numbers which the log does not know. */
     public static final long NO_HISTORY = -103;
 
-    /** The producer is unusable: see {@link #failure}. */
+    /** The code for an unusable producer: see {@link #failure}. */
     public static final long FAILED = -104;
 
     private final String name;
@@ -45,11 +45,7 @@ public final class ProducerCore
     private RecentSequences recent;
     private boolean hasHistory;
 
-    /**
-     * Creates a producer that has no session yet.
-     *
-     * @param instance a random number, different for each producer.
-     */
+    /** {@code instance} is a random number, different for each producer. */
     public ProducerCore(final String name, final ProducerOptions options, final long instance)
     {
         this.name = name;
@@ -111,7 +107,7 @@ public final class ProducerCore
      * @return 0 if the append has the next numbers; or a code of this class; or {@link Appender#BACK_PRESSURED} for a
      *     duplicate of commands that are still in flight.
      */
-    long judge(final long firstNumber, final int count, final int inFlight)
+    long validate(final long firstNumber, final int count, final int inFlight)
     {
         final long next = recent.lastNumber() + inFlight + 1;
         if (firstNumber > next)

@@ -22,7 +22,7 @@ import io.synod.transport.client.MachineReplies;
 @Internal
 public final class QueryCore
 {
-    private static final int MAX_WAITING = 1 << PendingQuery.PLACE_BITS;
+    private static final int MAX_WAITING = 1 << PendingQuery.INDEX_BITS;
 
     private static final long ALL = -1;
 
@@ -33,11 +33,11 @@ public final class QueryCore
     private final MemberLinks links;
     private final int nearest;
     private final long retryIntervalNs;
-    /** Indexed by {@link PendingQuery#place}. Grows to the peak number of concurrent queries. */
+    /** Indexed by {@link PendingQuery#index}. Grows to the peak number of concurrent queries. */
     private final List<PendingQuery> queries = new ArrayList<>();
     private int waiting;
     /** Queries in flight: to any member, and to the leader. Counted apart, so that long polls do not delay reads. */
-    private final int[] underWay = new int[2];
+    private final int[] inFlight = new int[2];
     /** Unsent queries for the leader and for any member. Separate queues, so that neither blocks the other. */
     private final ArrayDeque<PendingQuery> forLeader = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> forReader = new ArrayDeque<>();
@@ -47,18 +47,14 @@ public final class QueryCore
     private long knownChanges;
     private long sweptNs;
     /** Members that have reconnected, and may have lost this client's queries. */
-    private long returned = MemberSet.EMPTY;
+    private long reconnected = MemberSet.EMPTY;
     private int reader = Members.NOBODY;
     private long nowNs;
     /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private AnswerHandler handler;
 
-    /**
-     * Starts without queries.
-     *
-     * @param nearest the preferred member when any will do; {@link Members#NOBODY} for no preference.
-     */
+    /** {@code nearest} is the preferred member when any will do, or {@link Members#NOBODY}. */
     QueryCore(final Members members, final MemberLinks links, final ClientTimes times, final int nearest)
     {
         this.members = members;
@@ -82,7 +78,7 @@ public final class QueryCore
      * Adds a query, and sends it unless others are queued before it.
      *
      * @param leastSequence as {@link io.synod.Consistency#leastSequence}.
-     * @param buffer        holds the query, which is copied.
+     * @param buffer contains the query, which is copied.
      * @return the query id, or a code of {@link Appender}.
      */
     public long ask(final long leastSequence, final DirectBuffer buffer, final int offset, final int length)
@@ -92,7 +88,7 @@ public final class QueryCore
             return Appender.BACK_PRESSURED;
         }
         final PendingQuery query = spare.isEmpty() ? newQuery() : spare.removeLast();
-        query.take(buffer, offset, length);
+        query.copyFrom(buffer, offset, length);
         lastId++;
         query.id = lastId;
         query.leastSequence = leastSequence;
@@ -117,19 +113,19 @@ public final class QueryCore
     private void due(final PendingQuery query)
     {
         query.isDue = true;
-        underWay(query, false);
+        inFlight(query, false);
         (query.isForLeader() ? forLeader : forReader).add(query);
     }
 
-    private void underWay(final PendingQuery query, final boolean isUnderWay)
+    private void inFlight(final PendingQuery query, final boolean isInFlight)
     {
-        underWay[query.isForLeader() ? 1 : 0] += (isUnderWay ? 1 : 0) - (query.isUnderWay ? 1 : 0);
-        query.isUnderWay = isUnderWay;
+        inFlight[query.isForLeader() ? 1 : 0] += (isInFlight ? 1 : 0) - (query.isInFlight ? 1 : 0);
+        query.isInFlight = isInFlight;
     }
 
     private void onAnswered(final PendingQuery query)
     {
-        underWay(query, false);
+        inFlight(query, false);
         query.isWaiting = false;
         waiting--;
         if (!query.isDue)
@@ -153,7 +149,7 @@ public final class QueryCore
     /** Sends what is due. */
     int work()
     {
-        if (members.changes() != knownChanges || returned != MemberSet.EMPTY || nowNs - sweptNs >= retryIntervalNs)
+        if (members.changes() != knownChanges || reconnected != MemberSet.EMPTY || nowNs - sweptNs >= retryIntervalNs)
         {
             askAgain();
         }
@@ -173,19 +169,19 @@ public final class QueryCore
                 due(query);
             }
         }
-        returned = MemberSet.EMPTY;
+        reconnected = MemberSet.EMPTY;
     }
 
     private boolean checkOverdue(final PendingQuery query, final boolean isLeaderNew)
     {
         if (query.isForLeader() && isLeaderNew ||
-            MemberSet.contains(returned, query.sentTo) || !members.isServing(query.sentTo))
+            MemberSet.contains(reconnected, query.sentTo) || !members.isServing(query.sentTo))
         {
             return true;
         }
         if (isAhead(query))
         {
-            // The member holds the query until it has that command, so do not time out.
+            // The member defers the query until it has the required command, so do not time out.
             query.sentNs = nowNs;
         }
         // While a member sends the parts of long answers, other answers are queued after them.
@@ -205,7 +201,7 @@ public final class QueryCore
         int sent = 0;
         // Bounded, because the handler of a rejected query may ask again immediately.
         for (int left = due.size(); left > 0 && !due.isEmpty() &&
-            (!due.peek().isWaiting || hasRoomFor(due.peek()) && send(due.peek())); left--)
+            (!due.peek().isWaiting || hasCapacityFor(due.peek()) && send(due.peek())); left--)
         {
             final PendingQuery query = due.remove();
             query.isDue = false;
@@ -218,9 +214,9 @@ public final class QueryCore
         return sent;
     }
 
-    private boolean hasRoomFor(final PendingQuery query)
+    private boolean hasCapacityFor(final PendingQuery query)
     {
-        return underWay[query.isForLeader() ? 1 : 0] < lengths.limit() || isAhead(query);
+        return inFlight[query.isForLeader() ? 1 : 0] < lengths.limit() || isAhead(query);
     }
 
     private boolean send(final PendingQuery query)
@@ -237,7 +233,7 @@ public final class QueryCore
         }
         query.sentNs = nowNs;
         query.sentTo = to;
-        underWay(query, !isAhead(query));
+        inFlight(query, !isAhead(query));
         return true;
     }
 
@@ -252,7 +248,10 @@ public final class QueryCore
         return true;
     }
 
-    /** Retries on another member, because one that has not answered may lack the needed command for a long time. */
+    /**
+     * Chooses the member for a query. A retry goes to another member, because one that has not answered may lack the
+     * required command for a long time.
+     */
     private int reader(final PendingQuery query)
     {
         final int other = query.sentTo == Members.NOBODY ? Members.NOBODY :
@@ -270,8 +269,8 @@ public final class QueryCore
         if (reader == Members.NOBODY || !members.isServing(reader) || MemberSet.contains(leaderless, reader))
         {
             // Prefer a member with a leader: a long poll on a partitioned member waits until the partition heals.
-            final int led = members.nextServing(reader, leaderless);
-            reader = led == Members.NOBODY ? members.nextServing(reader, MemberSet.EMPTY) : led;
+            final int withLeader = members.nextServing(reader, leaderless);
+            reader = withLeader == Members.NOBODY ? members.nextServing(reader, MemberSet.EMPTY) : withLeader;
         }
         return reader;
     }
@@ -284,8 +283,8 @@ public final class QueryCore
         final int offset,
         final int length)
     {
-        final int place = (int)nonce & MAX_WAITING - 1;
-        final PendingQuery query = place < queries.size() ? queries.get(place) : null;
+        final int index = (int)nonce & MAX_WAITING - 1;
+        final PendingQuery query = index < queries.size() ? queries.get(index) : null;
         if (query == null || !query.isWaiting || query.nonce() != nonce)
         {
             // Already answered.
@@ -324,15 +323,15 @@ public final class QueryCore
     }
 
     /** Called when a member has reconnected, and may have lost this client's queries. */
-    void onReturned(final int memberId)
+    void onReconnected(final int memberId)
     {
-        returned = MemberSet.with(returned, memberId);
+        reconnected = MemberSet.with(reconnected, memberId);
     }
 
     /** Called when a new cluster, which knows none of the queries, has replaced the old one. */
     void onClusterReplaced()
     {
-        returned = ALL;
+        reconnected = ALL;
         // A query that waits for a sequence fails: the new cluster may lack it, or have used it for another command.
         for (final PendingQuery query : List.copyOf(queries))
         {

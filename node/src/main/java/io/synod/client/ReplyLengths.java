@@ -10,14 +10,14 @@ import io.synod.transport.client.MachineReplies;
  */
 final class ReplyLengths
 {
-    private final int room;
+    private final int budget;
     /** There is no limit while answers are no longer than this. */
     private final int shortLength;
     private int expected = MachineReplies.MAX_LENGTH;
 
-    private ReplyLengths(final int room, final int shortLength)
+    private ReplyLengths(final int budget, final int shortLength)
     {
-        this.room = room;
+        this.budget = budget;
         this.shortLength = shortLength;
     }
 
@@ -31,7 +31,7 @@ final class ReplyLengths
     }
 
     /**
-     * The budget is the rest of the member's queue. If that overflowed for a command, the state machine would stall.
+     * The budget is what commands leave of the member's queue. If the queue were full, the state machine would stall.
      */
     static ReplyLengths ofQueries()
     {
@@ -46,6 +46,6 @@ final class ReplyLengths
     /** The maximum number of unanswered requests. */
     int limit()
     {
-        return expected == shortLength ? Integer.MAX_VALUE : room / expected;
+        return expected == shortLength ? Integer.MAX_VALUE : budget / expected;
     }
 }

@@ -27,11 +27,8 @@ final class ReplyWindow
     private long progressNs;
 
     /**
-     * Creates an empty window.
-     *
-     * @param maxRequests     the maximum number of unanswered requests; a power of two.
-     * @param retryIntervalNs the time after which missing answers are requested again.
-     * @param sender          is notified of the progress of answers.
+     * {@code maxRequests} is a power of two. Missing answers are requested again after {@code retryIntervalNs}, and the
+     * sender is notified of the progress of answers.
      */
     ReplyWindow(final int maxRequests, final long retryIntervalNs, final RequestSender sender)
     {
@@ -40,7 +37,7 @@ final class ReplyWindow
         this.retryIntervalNs = retryIntervalNs;
     }
 
-    /** Starts tracking answers, for the requests after this one. */
+    /** Starts tracking the answers to the requests after {@code lastRequest}. */
     void want(final long lastRequest)
     {
         if (!isWanted)
@@ -69,7 +66,7 @@ final class ReplyWindow
         return isWanted;
     }
 
-    boolean hasRoom(final long nextRequestId)
+    boolean hasCapacity(final long nextRequestId)
     {
         return !isWanted || nextRequestId - through < isAnswered.length;
     }
@@ -83,7 +80,7 @@ final class ReplyWindow
      * Marks a request as done: its answer has arrived, is lost, or is not awaited. Returns false if it was already
      * done, or answers are not wanted.
      */
-    boolean take(final long requestId, final long nowNs)
+    boolean markDone(final long requestId, final long nowNs)
     {
         if (!lacks(requestId))
         {
@@ -104,20 +101,20 @@ final class ReplyWindow
         return true;
     }
 
-    /** As {@link #take}, with the answer's length. */
-    boolean take(final long requestId, final int length, final long nowNs)
+    /** As {@link #markDone}, with the answer's length. */
+    boolean markDone(final long requestId, final int length, final long nowNs)
     {
         lengths.add(length);
-        return take(requestId, nowNs);
+        return markDone(requestId, nowNs);
     }
 
     /** Reports the missing answers up to a request as lost, because members no longer have them. */
-    void lose(final long lastRequest, final AckHandler handler, final long nowNs)
+    void reportLost(final long lastRequest, final AckHandler handler, final long nowNs)
     {
         final long last = isWanted ? lastRequest : 0;
         for (long requestId = through + 1; requestId <= last; requestId++)
         {
-            if (take(requestId, nowNs))
+            if (markDone(requestId, nowNs))
             {
                 handler.onAnswerLost(requestId);
             }

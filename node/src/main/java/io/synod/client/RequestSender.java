@@ -4,13 +4,13 @@ package io.synod.client;
 import io.synod.transport.client.RequestOutbox;
 
 /**
- * Sends a window's requests to the leader in order, batching short ones, and rewinds when some may be lost. Request ids
- * are continuous across a client's sessions, while the numbers in each session start at 1; {@code sessionBase} is the
- * difference. Single-threaded.
+ * Sends a window's requests to the leader in order, batching short ones, and rewinds when some may be lost. A
+ * <i>group</i> is the requests of one atomic append. Request ids are continuous across a client's sessions, while the
+ * numbers in each session start at 1; {@code sessionBase} is the difference. Single-threaded.
  */
 final class RequestSender
 {
-    /** One frame of commands. */
+    /** The lower bound of {@link #byteLimit}: one frame of commands. */
     private static final int MIN_BYTE_LIMIT = 32 << 10;
 
     private final RequestWindow window;
@@ -32,7 +32,7 @@ final class RequestSender
 
     /**
      * No frame is sent while this many bytes are in flight. A named log drops what it has no capacity for, so its limit
-     * shrinks on each loss and grows with each acknowledgement, like TCP's window. Log 0 has no limit.
+     * shrinks on each loss and grows with each acknowledgement, like TCP's window. The main log has no limit.
      */
     private long byteLimit = Integer.MAX_VALUE;
 
@@ -160,7 +160,7 @@ final class RequestSender
         return window.batchLength(window.firstRequestId(), (int)(nextToSend - window.firstRequestId()));
     }
 
-    /** The leader expects this number in the session next. Rewinds to it if later ones were sent. */
+    /** Called when the leader reports which request it expects next. Rewinds to it if later requests were sent. */
     void onExpected(final long numberInSession, final long nowNs)
     {
         final long expected = Math.max(requestId(numberInSession), window.firstRequestId());
@@ -178,12 +178,7 @@ final class RequestSender
             window.hasBytes(nextToSend, links.maxBatchLength(members.leader()));
     }
 
-    /**
-     * Sends as many requests as the leader's limits allow.
-     *
-     * @param maxCommandLength the leader's limit in bytes; sending stops before a longer request.
-     * @param nowNs            monotonic time in nanoseconds.
-     */
+    /** Sends as many requests as the leader's limits allow. Stops before a request above {@code maxCommandLength}. */
     int send(final int maxCommandLength, final long nowNs)
     {
         int sent = 0;

@@ -32,7 +32,7 @@ final class RequestWindow
 
     private final int maxRequests;
     private final int maxBytes;
-    /** The atomic appends: the number of requests in each, by the id of its first request. */
+    /** The groups, or atomic appends: the number of requests in each, by the id of its first request. */
     private final TreeMap<Long, Integer> groups = new TreeMap<>();
     private int requestMask;
     private int byteMask;
@@ -44,11 +44,7 @@ final class RequestWindow
     private long headPosition;
     private long tailPosition;
 
-    /**
-     * An empty window.
-     *
-     * @param maxRequests number of requests, a power of two.
-     */
+    /** Both limits are powers of two. */
     RequestWindow(final int maxRequests, final int maxBytes)
     {
         this.maxRequests = maxRequests;
@@ -60,11 +56,7 @@ final class RequestWindow
         byteMask = bytes.capacity() - 1;
     }
 
-    /**
-     * Adds a request.
-     *
-     * @return its id, or 0 if there is no room.
-     */
+    /** Adds a request. Returns its id, or 0 if the window is full. */
     long add(final DirectBuffer buffer, final int offset, final int length)
     {
         if (nextRequestId - firstRequestId > requestMask && !growRequests())
@@ -77,7 +69,7 @@ final class RequestWindow
             headPosition = 0;
             tailPosition = 0;
         }
-        if (!hasRoom(length) && (byteMask + 1 == maxBytes || !grow(length)))
+        if (!fits(length) && (byteMask + 1 == maxBytes || !grow(length)))
         {
             return 0;
         }
@@ -93,9 +85,8 @@ final class RequestWindow
     }
 
     /**
-     * Adds the commands of a {@link CommandList} as a group, which is stored in one piece.
-     *
-     * @return the first one's id, or 0 if there is no room for all.
+     * Adds the commands of a {@link CommandList} as a group, which is stored in one piece. Returns the first command's
+     * id, or 0 if not all fit.
      */
     long addAll(final DirectBuffer list, final int offset, final int length, final int count)
     {
@@ -138,7 +129,7 @@ final class RequestWindow
         return firstId == null ? Long.MAX_VALUE : firstId;
     }
 
-    /** What this request, or the group that it starts, counts toward the leader's limit for one command. */
+    /** The size of a request, or of the group that it starts, as compared with the leader's limit for one command. */
     long weight(final long requestId)
     {
         final int size = groupSize(requestId);
@@ -150,7 +141,7 @@ final class RequestWindow
         return listLength + (long)count * (OrderedLog.ATOMIC_COMMAND_OVERHEAD - HEAD_LENGTH);
     }
 
-    private boolean hasRoom(final int length)
+    private boolean fits(final int length)
     {
         return nextPosition(length) + HEAD_LENGTH + length - headPosition <= byteMask + 1L;
     }
@@ -206,7 +197,7 @@ final class RequestWindow
         byteMask = more.capacity() - 1;
         headPosition = 0;
         tailPosition = position;
-        return hasRoom(length);
+        return fits(length);
     }
 
     /** Removes the oldest request. If it starts a group, the caller must remove the rest of the group too. */

@@ -32,7 +32,7 @@ final class RetryAllowance
         maxNs = Math.min(retryIntervalNs, Long.MAX_VALUE / (4 * MAX_INTERVALS)) * MAX_INTERVALS;
     }
 
-    /** A request was sent for the first time. The bytes include it. */
+    /** Called when a request was sent for the first time. {@code bytesInFlight} includes that request. */
     void onSent(final long requestId, final int bytesInFlight, final long nowNs)
     {
         if (timedId == 0 && bytesInFlight > LinkTimes.SHORT_LENGTH)

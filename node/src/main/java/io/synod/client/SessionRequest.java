@@ -23,7 +23,7 @@ final class SessionRequest
     }
 
     /** Lets the next request be sent at once, without waiting for the retry interval. */
-    void hurry()
+    void clearRetryTimer()
     {
         sentNs = LONG_AGO;
     }
@@ -32,7 +32,7 @@ final class SessionRequest
     void renew()
     {
         nonce++;
-        hurry();
+        clearRetryTimer();
     }
 
     int open(final RequestOutbox leader, final long nowNs)
@@ -65,11 +65,8 @@ final class SessionRequest
     }
 
     /**
-     * Handles a leader's response.
-     *
-     * @param repliedNonce the nonce of the request that it responds to.
-     * @param result       a session id, or a code of {@link Proposal}.
-     * @return true if the session is open and belongs to this client.
+     * Handles a leader's response, whose result is a session id or a code of {@link Proposal}. Returns true if it opens
+     * a session for the current request.
      */
     boolean onAnswer(final long repliedNonce, final long result)
     {

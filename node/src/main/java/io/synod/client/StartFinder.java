@@ -18,7 +18,10 @@ import io.synod.transport.client.StartFound;
 @Internal
 public final class StartFinder
 {
-    /** More than one, because a member drops an answer for which the stream has no capacity. */
+    /**
+     * How many requests a member must ignore to be considered too old. It is more than one, because a member drops an
+     * answer for which the stream has no capacity.
+     */
     private static final int IGNORED_REQUESTS = 3;
 
     private final ClientCore core;
@@ -36,9 +39,8 @@ public final class StartFinder
     }
 
     /**
-     * Asks for the end of the log, and for the saved position of a name unless that is empty.
-     *
-     * @param memberId the member to ask, or {@link AdminRequests#LEADER}. Only a leader has a result.
+     * Asks a member, or {@link AdminRequests#LEADER}, for the end of the log, and for the saved position of a name
+     * unless that is empty. Only a leader has a result.
      */
     public void findEnd(final int memberId, final String name)
     {
@@ -46,11 +48,9 @@ public final class StartFinder
     }
 
     /**
-     * Asks for a sequence below which all commands are earlier than a time. Each member's answer is correct, but one
-     * whose log starts late or lags answers too low, so the highest is taken.
-     *
-     * @param memberId the member to ask, or {@link AdminRequests#ALL}.
-     * @param timeNs   not negative.
+     * Asks a member, or {@link AdminRequests#ALL}, for a sequence below which all commands are earlier than a time,
+     * which must not be negative. Each member's answer is correct, but one whose log starts late or lags answers too
+     * low, so the highest is taken.
      */
     public void findTime(final int memberId, final long timeNs)
     {

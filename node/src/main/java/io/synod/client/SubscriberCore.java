@@ -33,23 +33,18 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long subscriptionId;
     private boolean isSubscribed;
     private long heardNs;
-    private long movedNs;
-    private int room;
-    /** For the current attempt, in {@link SubscriptionCredit} bytes: the amount handled, and the member's limit. */
+    private long progressNs;
+    private int deliveriesLeft;
+    /** Flow control of the current attempt, in {@link SubscriptionCredit} bytes: the amount handled, and the limit. */
     private long spent;
     private long byteLimit;
     /** 0 unless the next command is truncated on all members. */
     private long firstSequence;
-    /** The member that still serves an earlier subscription, which must be closed there. */
+    /** A member that still serves an earlier attempt, and must be sent an Unsubscribe message. */
     private int unwantedAt = Members.NOBODY;
     private long unwantedId;
 
-    /**
-     * Creates a subscription.
-     *
-     * @param fromSequence the first command to read; at least 1.
-     * @param preferred    the member to ask first.
-     */
+    /** {@code fromSequence} is at least 1, and {@code preferred} is the member to ask first. */
     public SubscriberCore(
         final MemberLinks links,
         final ClientTimes times,
@@ -65,22 +60,20 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Sets the time and the limit. Call this before passing members' messages to this inbox.
-     *
-     * @param now   monotonic time in nanoseconds.
-     * @param limit the maximum number of commands to deliver until the next call.
+     * Sets the monotonic time, and the maximum number of commands to deliver until the next call. Call this before
+     * passing members' messages to this inbox.
      */
     public void onTime(final long now, final int limit)
     {
         nowNs = now;
-        room = limit;
+        deliveriesLeft = limit;
         members.onTime(now);
     }
 
     /** Delivers no more commands until the next {@link #onTime}. */
     public void pause()
     {
-        room = 0;
+        deliveriesLeft = 0;
     }
 
     /** Sends all messages that are due. */
@@ -94,7 +87,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
         if (isSubscribed && isStale())
         {
-            giveUp();
+            switchMember();
         }
         workCount += isSubscribed || isTruncated() || isReplaced() ? 0 : subscribe();
         return isSubscribed ? workCount + grantCredit() : workCount;
@@ -121,31 +114,19 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return members.wasReplaced();
     }
 
-    /**
-     * Whether a member serves this subscription.
-     *
-     * @return false while it looks for a member.
-     */
+    /** False while the subscription is looking for a member to read from. */
     public boolean isServed()
     {
         return isSubscribed;
     }
 
-    /**
-     * Whether the next command is truncated on all members that serve this client. Then the subscription has ended.
-     *
-     * @return false while a member may have it.
-     */
+    /** Whether the next command is truncated on all members that serve this client, which ends the subscription. */
     public boolean isTruncated()
     {
         return firstSequence != 0;
     }
 
-    /**
-     * Sequence of the first command that a member still has, if {@link #isTruncated}.
-     *
-     * @return greater than {@link #nextSequence}.
-     */
+    /** The sequence of the first command that a member still has, if {@link #isTruncated}. */
     public long firstSequence()
     {
         return firstSequence;
@@ -155,11 +136,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private boolean isStale()
     {
         final boolean isBehind = members.decidedSequence() >= nextSequence &&
-            nowNs - movedNs >= TIMEOUTS_BEHIND * times.memberTimeoutNs();
+            nowNs - progressNs >= TIMEOUTS_BEHIND * times.memberTimeoutNs();
         return !members.isServing(serving) || nowNs - heardNs >= times.memberTimeoutNs() || isBehind;
     }
 
-    private void giveUp()
+    private void switchMember()
     {
         isSubscribed = false;
         serving = members.nextServing(serving, truncations.membersWithout(nextSequence));
@@ -188,15 +169,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         assembledLength = 0;
         assembledSequence = 0;
         heardNs = nowNs;
-        movedNs = nowNs;
+        progressNs = nowNs;
         return 1;
     }
 
-    /**
-     * Sequence of the next command.
-     *
-     * @return at least 1.
-     */
     public long nextSequence()
     {
         return nextSequence;
@@ -248,7 +224,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         if (memberId == serving)
         {
             heardNs = nowNs;
-            movedNs = nowNs;
+            progressNs = nowNs;
         }
     }
 
@@ -269,25 +245,25 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         {
             assembly.putBytes(part.partOffset(), part.buffer(), part.offset(), part.length());
             assembledLength = end;
-            movedNs = nowNs;
+            progressNs = nowNs;
         }
         return end < part.totalLength() || deliver(assembly, 0, part.totalLength(), part);
     }
 
     private boolean deliver(final DirectBuffer buffer, final int offset, final int length, final CommandsPart part)
     {
-        if (room <= 0)
+        if (deliveriesLeft <= 0)
         {
             // The reader is lagging, not the member.
-            movedNs = nowNs;
+            progressNs = nowNs;
         }
         cursor.wrap(buffer, offset, length, part.firstSequence()).skipTo(nextSequence);
-        while (room > 0 && cursor.next())
+        while (deliveriesLeft > 0 && cursor.next())
         {
             cursor.handTo(handler, part.timeNs());
             nextSequence++;
-            room--;
-            movedNs = nowNs;
+            deliveriesLeft--;
+            progressNs = nowNs;
         }
         return nextSequence >= part.firstSequence() + part.commandCount();
     }
@@ -305,7 +281,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             }
             if (refusal != Refusals.NONE || next > nextSequence)
             {
-                giveUp();
+                switchMember();
             }
         }
     }
@@ -313,7 +289,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     @Override
     public void onMemberState(final int memberId, final MemberState state)
     {
-        members.noteCluster(state);
+        members.checkReplaced(state);
         members.onMemberState(memberId, state);
     }
 }

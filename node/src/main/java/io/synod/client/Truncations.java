@@ -5,8 +5,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 
 /**
- * Where the members' logs start, as reported to a subscriber. Members truncate independently, so a command that is gone
- * from one may still exist on another.
+ * Tracks where each member's log starts, as reported to a subscriber. Members truncate independently, so a command that
+ * is gone from one member may still exist on another.
  */
 final class Truncations
 {

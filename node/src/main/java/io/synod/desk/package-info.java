@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Holds one released class, the limits for clients. Clients are served by {@code io.synod.server}. May import:
+ * Contains one released class, the limits for clients. Clients are served by {@code io.synod.server}. May import:
  * protocol.
  */
 package io.synod.desk;

@@ -35,6 +35,6 @@ public interface EntryReader
      */
     default void releaseTruncated()
     {
-        // Only a file-based log has any.
+        // Only a file-based log maps files.
     }
 }

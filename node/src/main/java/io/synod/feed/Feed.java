@@ -18,8 +18,10 @@ final class Feed
     private final Entry entry = new Entry();
     private int partOffset;
     private long reportedNs;
-    private final boolean hasCredit;
-    /** In {@link SubscriptionCredit} bytes. */
+    private final boolean usesCredit;
+    /**
+     * Flow control, in {@link SubscriptionCredit} bytes: the amount sent, and the limit that the client has granted.
+     */
     private long spent;
     private long byteLimit;
 
@@ -28,10 +30,10 @@ final class Feed
         final LogCursor cursor,
         final CommandsOutbox outbox,
         final int maxPartLength,
-        final boolean hasCredit)
+        final boolean usesCredit)
     {
-        this.hasCredit = hasCredit;
-        byteLimit = hasCredit ? SubscriptionCredit.INITIAL : Long.MAX_VALUE;
+        this.usesCredit = usesCredit;
+        byteLimit = usesCredit ? SubscriptionCredit.INITIAL : Long.MAX_VALUE;
         this.subscriptionId = subscriptionId;
         this.cursor = cursor;
         this.outbox = outbox;
@@ -75,8 +77,8 @@ final class Feed
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
             reportedNs = nowNs;
-            // The feeder of a named log is visited often only while it reports work.
-            return hasCredit ? 1 : 0;
+            // The thread that feeds a named log polls it often only while it reports work.
+            return usesCredit ? 1 : 0;
         }
         return sent;
     }
@@ -84,7 +86,7 @@ final class Feed
     /** Feeds that share a stream align their heartbeats, so that they share datagrams and wake their client once. */
     private boolean isHeartbeatDue(final long nowNs, final long heartbeatNs)
     {
-        return hasCredit ?
+        return usesCredit ?
             Math.floorDiv(nowNs, heartbeatNs) != Math.floorDiv(reportedNs, heartbeatNs) :
             nowNs - reportedNs >= heartbeatNs;
     }

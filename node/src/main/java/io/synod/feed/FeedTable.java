@@ -25,18 +25,18 @@ public final class FeedTable
     private final int maxPartLength;
     private final long heartbeatNs;
     private final boolean hasCredit;
-    private final List<OfClient> clients = new ArrayList<>();
+    private final List<ClientFeeds> clients = new ArrayList<>();
     private int feedCount;
     private long refused;
 
-    private static final class OfClient
+    private static final class ClientFeeds
     {
         private final long connectionId;
         private final CommandsOutbox outbox;
         private final List<Feed> feeds = new ArrayList<>(1);
         private long truncatedReportedNs = LONG_AGO;
 
-        private OfClient(final long connectionId, final CommandsOutbox outbox)
+        private ClientFeeds(final long connectionId, final CommandsOutbox outbox)
         {
             this.connectionId = connectionId;
             this.outbox = outbox;
@@ -68,10 +68,10 @@ public final class FeedTable
     public void subscribe(
         final long connectionId, final CommandsOutbox outbox, final long subscriptionId, final long fromSequence)
     {
-        OfClient client = find(connectionId);
+        ClientFeeds client = find(connectionId);
         if (client == null)
         {
-            client = new OfClient(connectionId, outbox);
+            client = new ClientFeeds(connectionId, outbox);
             clients.add(client);
         }
         if (hasCredit)
@@ -107,7 +107,7 @@ public final class FeedTable
     /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
     public void credit(final long connectionId, final long subscriptionId, final long byteLimit)
     {
-        final OfClient client = find(connectionId);
+        final ClientFeeds client = find(connectionId);
         for (int i = 0; client != null && i < client.feeds.size(); i++)
         {
             if (client.feeds.get(i).subscriptionId == subscriptionId)
@@ -119,7 +119,7 @@ public final class FeedTable
 
     public void unsubscribe(final long connectionId, final long subscriptionId)
     {
-        final OfClient client = find(connectionId);
+        final ClientFeeds client = find(connectionId);
         if (client != null && client.feeds.removeIf(feed -> feed.subscriptionId == subscriptionId))
         {
             feedCount--;
@@ -129,7 +129,7 @@ public final class FeedTable
     /** Closes all subscriptions of a client. Nothing is sent to it when this has returned. */
     public void forget(final long connectionId)
     {
-        final OfClient client = find(connectionId);
+        final ClientFeeds client = find(connectionId);
         if (client != null)
         {
             feedCount -= client.feeds.size();
@@ -154,7 +154,7 @@ public final class FeedTable
         int sent = 0;
         for (int i = 0; i < clients.size(); i++)
         {
-            final OfClient client = clients.get(i);
+            final ClientFeeds client = clients.get(i);
             int k = 0;
             while (k < client.feeds.size())
             {
@@ -179,7 +179,7 @@ public final class FeedTable
      * Notifies a client that a subscription ends because its next command is truncated. Repeats are rate-limited,
      * because clients of older releases resubscribe immediately.
      */
-    private boolean reportTruncated(final OfClient client, final Feed feed, final long nowNs)
+    private boolean reportTruncated(final ClientFeeds client, final Feed feed, final long nowNs)
     {
         if (nowNs - client.truncatedReportedNs < heartbeatNs || !feed.sendTruncated())
         {
@@ -189,9 +189,9 @@ public final class FeedTable
         return true;
     }
 
-    private OfClient find(final long connectionId)
+    private ClientFeeds find(final long connectionId)
     {
-        for (final OfClient client : clients)
+        for (final ClientFeeds client : clients)
         {
             if (client.connectionId == connectionId)
             {

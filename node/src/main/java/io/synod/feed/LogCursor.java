@@ -6,7 +6,7 @@ import io.synod.protocol.Slot;
 
 /**
  * A cursor over the decided log, for local and remote subscriptions. It reads entry by entry, and never beyond the last
- * decided slot. The log may be truncated at any time, also between two calls for the same entry. One thread.
+ * decided slot. The log may be truncated at any time, also between two calls for the same entry. Single-threaded.
  */
 public final class LogCursor
 {
@@ -37,7 +37,7 @@ public final class LogCursor
     }
 
     /**
-     * Reads the batch that holds {@link #nextSequence()}, and perhaps commands before it, without moving the cursor.
+     * Reads the batch that contains {@link #nextSequence()}, and perhaps commands before it, without moving the cursor.
      * {@code decidedThrough} must never decrease. Returns false if there is none yet, or it {@link #isTruncated}.
      */
     public boolean read(final long decidedThrough, final Entry into)

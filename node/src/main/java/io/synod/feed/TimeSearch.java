@@ -39,7 +39,7 @@ public final class TimeSearch
             }
             else
             {
-                // A damaged entry counts as late, because that can only make the result lower.
+                // A damaged entry is treated as later than the time, because that can only make the result lower.
                 limit = middle;
             }
         }

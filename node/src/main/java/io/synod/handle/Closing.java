@@ -4,7 +4,7 @@ package io.synod.handle;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 
-/** Closes several things. */
+/** Closes several resources, even if some of them fail. */
 public final class Closing
 {
     private Closing()

@@ -11,7 +11,7 @@ import org.agrona.concurrent.IdleStrategy;
 /** The handles that were opened and have not released their resources yet. */
 public final class OpenHandles
 {
-    /** Far longer than a handle needs to close its session at the leader. A handler may take any time. */
+    /** The limit for {@link #awaitReleased}. A handle ends its session far sooner, but a handler may take any time. */
     private static final long DEADLINE_NS = 10_000_000_000L;
 
     private final List<Handle> all = new CopyOnWriteArrayList<>();
@@ -37,13 +37,13 @@ public final class OpenHandles
         all.remove(handle);
     }
 
-    /** Whether {@link Handle#isHandling} is true of one of them. */
+    /** Whether the caller is a handler of any open handle. */
     public boolean isHandling()
     {
         return all.stream().anyMatch(Handle::isHandling);
     }
 
-    /** Closes all of them, and waits for those that another thread is closing already. */
+    /** Closes all handles, and waits for those that another thread is already closing. */
     public void closeAll()
     {
         all.forEach(Handle::prepareClose);
@@ -51,7 +51,10 @@ public final class OpenHandles
         awaitReleased();
     }
 
-    /** Waits, up to the deadline, until all have released their resources, except one whose handler is the caller. */
+    /**
+     * Waits, up to the deadline, until all handles have released their resources, except one whose handler is the
+     * caller.
+     */
     public void awaitReleased()
     {
         final IdleStrategy idle = new BackoffIdleStrategy();

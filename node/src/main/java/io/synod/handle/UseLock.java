@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
  * Lets one thread at a time use a resource, and none after it was closed. {@link #close} waits until another thread
  * ends its use. If the caller uses the resource itself, it is closed when that use ends.
  * <p>
- * A <i>visit</i> is a short use that runs no application code. Others wait for its end instead of being refused.
+ * A <i>visit</i> is a short use that runs no application code. Other threads wait for its end instead of being refused.
  */
 public final class UseLock
 {
@@ -29,7 +29,7 @@ public final class UseLock
     /** Set by the first thread that calls {@link #close} outside a use, so that a polling thread cannot starve it. */
     private final AtomicBoolean isCloseWanted = new AtomicBoolean();
 
-    /** Begins a use. Returns false if it is closed, or in use by any thread, this one included. */
+    /** Begins a use. Returns false if the resource is closed, or in use by any thread, this one included. */
     public boolean tryUse()
     {
         if (!tryEnter(USED))
@@ -65,7 +65,9 @@ public final class UseLock
         return false;
     }
 
-    /** Parks after a while, because the other thread may be a virtual thread that needs this one's carrier. */
+    /**
+     * Spins, and parks after a while, because the other thread may be a virtual thread that needs this one's carrier.
+     */
     private static void pause(final long attempt)
     {
         if (attempt < SPINS)
@@ -84,7 +86,7 @@ public final class UseLock
         return owner == Thread.currentThread();
     }
 
-    /** Whether it was closed during the current use, whose end completes the close. Only for the using thread. */
+    /** Whether the resource was closed during the current use. Only the using thread may call this. */
     public boolean isClosing()
     {
         return isClosing;
@@ -95,13 +97,13 @@ public final class UseLock
         return state.getAcquire() == CLOSED;
     }
 
-    /** Whether it is closed, or will be when the present use ends. */
+    /** Whether the resource is closed, or will be when the current use ends. */
     public boolean isEnding()
     {
         return isCloseWanted.get() || isClosed() || isMine() && isClosing;
     }
 
-    /** Ends a use. Returns true if it was closed during this use: then the caller releases the resources. */
+    /** Ends a use. Returns true if the resource was closed during this use, so that the caller must release it. */
     public boolean endUse()
     {
         owner = null;

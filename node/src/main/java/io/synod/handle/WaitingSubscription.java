@@ -8,7 +8,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** A subscription whose blocking poll sleeps until it is woken. It is not in use while it sleeps. */
+/** A subscription whose blocking poll sleeps until it is woken. It releases its {@link UseLock} while it sleeps. */
 public abstract class WaitingSubscription extends ExclusiveHandle implements Subscription
 {
     /**
@@ -42,10 +42,10 @@ public abstract class WaitingSubscription extends ExclusiveHandle implements Sub
             {
                 throw new InterruptedException("interrupted while waiting for command " + nextSequence());
             }
-            final int handed = poll(limit);
-            if (handed > 0)
+            final int delivered = poll(limit);
+            if (delivered > 0)
             {
-                return handed;
+                return delivered;
             }
             refuseIfFaulted();
             if (isClosed())

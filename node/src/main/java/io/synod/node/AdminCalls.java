@@ -37,7 +37,7 @@ final class AdminCalls implements AutoCloseable
 
     private final AdminPoller poller;
     /** Removed members that a shared connection still includes. Calls do not wait for them. */
-    private long gone = MemberSet.EMPTY;
+    private long removed = MemberSet.EMPTY;
 
     // Written by the polling thread, during a call.
 
@@ -98,7 +98,7 @@ final class AdminCalls implements AutoCloseable
             }), client ->
             {
                 final boolean isOver = hasWaited(timeoutNs) ||
-                    (client.addresses().members() & ~gone & ~idsOf(statuses)) == MemberSet.EMPTY;
+                    (client.addresses().members() & ~removed & ~idsOf(statuses)) == MemberSet.EMPTY;
                 if (isOver)
                 {
                     use(client.addresses());
@@ -150,9 +150,7 @@ final class AdminCalls implements AutoCloseable
         return newest.get();
     }
 
-    /**
-     * Asks a member to take a snapshot. Returns its last reply once the snapshot is written, or the member is silent.
-     */
+    /** Asks a member for a snapshot. Returns its last reply once the snapshot is written, or the member is silent. */
     SnapshotAnswer askForSnapshot(final int memberId, final long silenceNs) throws InterruptedException
     {
         return ask(memberId, RequestOutbox::sendTakeSnapshot, SnapshotAnswer.class,
@@ -160,7 +158,7 @@ final class AdminCalls implements AutoCloseable
     }
 
     /** Asks the current leader, following leader changes. Returns null if no acceptable reply arrives in time. */
-    <T> T askLeader(final Sender request, final Class<T> type, final Predicate<T> counts, final long timeoutNs)
+    <T> T askLeader(final Sender request, final Class<T> type, final Predicate<T> isAcceptable, final long timeoutNs)
         throws InterruptedException
     {
         final long startNs = System.nanoTime();
@@ -168,7 +166,7 @@ final class AdminCalls implements AutoCloseable
         while (true)
         {
             run(requests -> requests.ask(AdminRequests.LEADER, REPEAT_NS, request, type,
-                (from, reply) -> counts.test(reply) && taken.compareAndSet(null, reply)),
+                (from, reply) -> isAcceptable.test(reply) && taken.compareAndSet(null, reply)),
                 client -> hasReply(client) || System.nanoTime() - startNs >= timeoutNs || checkLeaderMissing(client));
             if (taken.get() != null || System.nanoTime() - startNs >= timeoutNs)
             {
@@ -211,15 +209,15 @@ final class AdminCalls implements AutoCloseable
     /** Adopts the membership in the newest answer. Returns true if some of its members were not asked or awaited. */
     private boolean follow(final List<Answer> answers)
     {
-        final MemberAddresses present = presentMembers(answers);
-        final boolean isNew = !present.toString().equals(config.members().toString()) && poller.tryConnect(present);
-        final boolean isBack = (gone & present.members()) != MemberSet.EMPTY;
-        gone = isNew ? MemberSet.EMPTY : config.members().members() & ~present.members();
-        use(present);
+        final MemberAddresses current = currentMembers(answers);
+        final boolean isNew = !current.toString().equals(config.members().toString()) && poller.tryConnect(current);
+        final boolean isBack = (removed & current.members()) != MemberSet.EMPTY;
+        removed = isNew ? MemberSet.EMPTY : config.members().members() & ~current.members();
+        use(current);
         return isNew || isBack;
     }
 
-    private MemberAddresses presentMembers(final List<Answer> answers)
+    private MemberAddresses currentMembers(final List<Answer> answers)
     {
         final MemberStatus newest = answers.stream().map(Answer::status)
             .filter(status -> status != null && !status.members.isEmpty())

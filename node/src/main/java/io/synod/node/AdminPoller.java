@@ -19,7 +19,7 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** The thread that polls an administrator's connection. */
+/** Runs a {@link ClusterAdmin}'s calls, on the thread that polls its connection. */
 sealed interface AdminPoller extends AutoCloseable
 {
     /** Returns when the call is over. */
@@ -31,7 +31,7 @@ sealed interface AdminPoller extends AutoCloseable
     @Override
     void close();
 
-    /** The polling thread of a log's futures. Its connection follows the membership automatically. */
+    /** Uses the polling thread of a log's futures, whose connection follows the membership automatically. */
     record Shared(LogFutures futures) implements AdminPoller
     {
         @Override
@@ -70,9 +70,7 @@ sealed interface AdminPoller extends AutoCloseable
         }
     }
 
-    /**
-     * The calling thread, on a dedicated connection. It needs no other thread, and no part of a node that may stall.
-     */
+    /** Polls a dedicated connection on the calling thread, so that it does not depend on a node that may stall. */
     final class Caller implements AdminPoller
     {
         private static final long MIN_PARK_NS = 1_000;

@@ -26,10 +26,10 @@ import io.synod.support.Daemon;
  */
 public final class AtExit
 {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long EXIT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long EXIT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long INTERVAL_MS = 50;
-    private static final String OURS = "io.synod.";
+    private static final String SYNOD_PACKAGES = "io.synod.";
 
     private final List<AutoCloseable> parts;
     private final Thread hook = new Thread(this::closeAll, "at-exit");
@@ -84,7 +84,7 @@ public final class AtExit
         try
         {
             while (closer.isAlive() &&
-                System.nanoTime() - startNs < (isExitCalledInside() ? EXIT_PATIENCE_NS : PATIENCE_NS))
+                System.nanoTime() - startNs < (isExitCalledInside() ? EXIT_TIMEOUT_NS : TIMEOUT_NS))
             {
                 closer.join(INTERVAL_MS);
             }
@@ -99,7 +99,7 @@ public final class AtExit
     private static boolean isExitCalledInside()
     {
         return Thread.getAllStackTraces().values().stream().anyMatch(stack ->
-            Arrays.stream(stack).anyMatch(frame -> frame.getClassName().startsWith(OURS)) &&
+            Arrays.stream(stack).anyMatch(frame -> frame.getClassName().startsWith(SYNOD_PACKAGES)) &&
             Arrays.stream(stack).anyMatch(
                 frame -> frame.getClassName().equals(Runtime.class.getName()) && frame.getMethodName().equals("exit")));
     }

@@ -16,8 +16,8 @@ import io.synod.support.Daemon;
 import io.synod.transport.keys.KeyFile;
 
 /**
- * Polls the status of all members once a second, while callers keep asking for it. It acts as an ordinary client, with
- * a dedicated thread and media driver, because this node may be the one that is stalled.
+ * Polls the status of all members once a second for the status page, while that page is being requested. It acts as an
+ * ordinary client, with a dedicated thread and media driver, because this node may be the one that is stalled.
  */
 final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
 {
@@ -53,7 +53,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
 
     private void run()
     {
-        while (goOnIfWanted())
+        while (continueIfWanted())
         {
             try (ClusterAdmin admin = ClusterAdmin.connect(configs.get()))
             {
@@ -73,7 +73,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
         }
     }
 
-    private synchronized boolean goOnIfWanted()
+    private synchronized boolean continueIfWanted()
     {
         final boolean isWanted = !isClosed && System.nanoTime() - askedNs < INTEREST_NS;
         if (!isWanted)

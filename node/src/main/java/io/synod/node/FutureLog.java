@@ -26,7 +26,7 @@ import io.synod.client.logs.LogAccess;
 import io.synod.client.logs.Starts;
 import io.synod.transport.keys.Party.Right;
 
-/** Implements the future-based methods of {@link OrderedLog} for both nodes and clients. */
+/** Implements {@link OrderedLog} for nodes, clients and named logs: checks the rights, and queues the requests. */
 public abstract class FutureLog implements OrderedLog
 {
     FutureLog()
@@ -90,7 +90,7 @@ public abstract class FutureLog implements OrderedLog
     public Querier newQuerier()
     {
         access().require(Right.READ);
-        return new RemoteQuerier(access().newClient().tended());
+        return new RemoteQuerier(access().newClient().withBackgroundPolling());
     }
 
     @Override
@@ -127,7 +127,7 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public CompletableFuture<Long> endSequence()
     {
-        // The members would silently drop the request of a client that may not read the log.
+        // Checks the right to read, because the members would silently drop the request of a client that lacks it.
         starts();
         return futures().client().endSequence();
     }

@@ -44,7 +44,7 @@ public final class LoopLog extends FutureLog
     private final Handle handle = new NodeHandle();
     private final LoopPolling polling;
     private final Runnable wake;
-    /** False if nothing can wake the loop for responses. The node's futures are then used instead. */
+    /** False if nothing can wake the loop when responses arrive. The node's futures are then used instead. */
     private final boolean isNotified;
     private final LogFutures futures;
     private volatile boolean isClosed;
@@ -80,7 +80,7 @@ public final class LoopLog extends FutureLog
     {
         node.connector.refuseIfEnded();
         final LoopLog log = new LoopLog(node, loop);
-        node.connector.handles().keep(log.handle);
+        node.connector.handles().register(log.handle);
         return log;
     }
 

@@ -52,7 +52,7 @@ final class NamedLog extends FutureLog
     @Override
     public void close()
     {
-        // An unused log holds no resources.
+        // An unused log has no resources to release.
     }
 
     @Override

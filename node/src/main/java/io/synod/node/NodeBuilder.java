@@ -60,7 +60,7 @@ public final class NodeBuilder
         return set(option, TimeUnit.NANOSECONDS.convert(Objects.requireNonNull(value, "value must not be null")));
     }
 
-    /** Hosts a state machine. It must be a new instance, used only by this node. */
+    /** Sets the state machine. It must be a new instance, used only by this node. */
     public NodeBuilder stateMachine(final ReplicatedStateMachine newMachine)
     {
         machine = Objects.requireNonNull(newMachine, "machine must not be null");
@@ -213,7 +213,7 @@ public final class NodeBuilder
         return option(NodeOptions.ZONE.name(), zone);
     }
 
-    /** Lets the node host named logs. All members need this option. */
+    /** Lets the node run named logs. All members need this option. */
     public NodeBuilder namedLogs()
     {
         return set(NodeOptions.NAMED_LOGS, true);

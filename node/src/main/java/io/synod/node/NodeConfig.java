@@ -62,7 +62,7 @@ public record NodeConfig(
     public static final String DEFAULT_CLUSTER_NAME = "synod";
 
     /** A frame's overhead in bytes, rounded up. */
-    private static final int FRAME_ROOM = 1024;
+    private static final int FRAME_OVERHEAD = 1024;
 
     /** Aeron's limit. */
     private static final int MAX_TERM_LENGTH = 1 << 30;
@@ -103,7 +103,7 @@ public record NodeConfig(
     /** Rejects a length that does not fit into the longest possible frame. */
     static void checkAnyFrame(final String what, final int length)
     {
-        final int greatest = TransportConfig.maxFrameLength(MAX_TERM_LENGTH) - FRAME_ROOM;
+        final int greatest = TransportConfig.maxFrameLength(MAX_TERM_LENGTH) - FRAME_OVERHEAD;
         if (length > greatest)
         {
             throw new ConfigException(what + "=" + length + " must be <= " + greatest +
@@ -115,12 +115,12 @@ public record NodeConfig(
         final String option, final int termLength, final String what, final int length)
     {
         checkAnyFrame(what, length);
-        final int room = TransportConfig.maxFrameLength(termLength) - FRAME_ROOM;
-        if (length > room)
+        final int capacity = TransportConfig.maxFrameLength(termLength) - FRAME_OVERHEAD;
+        if (length > capacity)
         {
-            throw new ConfigException(option + "=" + termLength + " limits a frame to " + room +
+            throw new ConfigException(option + "=" + termLength + " limits a frame to " + capacity +
                 " bytes, but a frame must hold " + what + "=" + length + ": make it at least " +
-                Long.highestOneBit(16L * (length + FRAME_ROOM) - 1));
+                Long.highestOneBit(16L * (length + FRAME_OVERHEAD) - 1));
         }
     }
 

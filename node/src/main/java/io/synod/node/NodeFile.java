@@ -9,8 +9,8 @@ import org.agrona.concurrent.AtomicBuffer;
 import io.synod.process.MetricsFile;
 
 /**
- * The file {@code node.dat} in a node's data directory, which holds its counters and errors. It can be read while the
- * node is running and after it has stopped. {@link NodeReport} takes a copy of its contents.
+ * The file {@code node.dat} in a node's data directory, which contains its counters and errors. It can be read while
+ * the node is running and after it has stopped. {@link NodeReport} takes a copy of its contents.
  */
 public final class NodeFile implements AutoCloseable
 {
@@ -78,6 +78,6 @@ public final class NodeFile implements AutoCloseable
     @Override
     public void close()
     {
-        // Buffers that callers still hold must stay readable.
+        // Buffers that callers still use must stay readable.
     }
 }

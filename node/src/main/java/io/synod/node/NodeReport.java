@@ -26,7 +26,9 @@ import org.agrona.concurrent.status.CountersReader;
  */
 public record NodeReport(int memberId, long pid, Instant start, Map<String, Long> counters, List<Problem> errors)
 {
-    /** A process starts before its node. This allows for skew between the times that the system and the node report. */
+    /**
+     * A process starts before its node, but the start times that the system and the node report may be this far off.
+     */
     private static final Duration CLOCK_SLACK = Duration.ofSeconds(2);
 
     /**

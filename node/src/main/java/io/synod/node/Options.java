@@ -29,13 +29,10 @@ public final class Options
 {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
-    /** An escaped comment sign follows a backslash, not a blank, so this does not match it. */
-    private static final Pattern COMMENT_BEHIND = Pattern.compile("^\\s*[^\\s#!].*?\\s(#|;|//)");
+    /** Matches a comment after a value. An escaped comment sign does not match, as it follows a backslash. */
+    private static final Pattern TRAILING_COMMENT = Pattern.compile("^\\s*[^\\s#!].*?\\s(#|;|//)");
 
-    /**
-     * In a properties file two backslashes stand for one. A single one is dropped before any letter but t, n, r, f and
-     * u.
-     */
+    /** Matches a backslash that a properties file would drop: a single one before any letter but t, n, r, f and u. */
     private static final Pattern LOST_BACKSLASH =
         Pattern.compile("^\\s*[^\\s#!](?:[^\\\\]|\\\\[^A-Za-z]|\\\\[tnrfu])*\\\\([A-Za-z&&[^tnrfu]])");
 
@@ -78,7 +75,7 @@ public final class Options
 
     private static void checkLine(final String where, final String line)
     {
-        final Matcher comment = COMMENT_BEHIND.matcher(line);
+        final Matcher comment = TRAILING_COMMENT.matcher(line);
         if (comment.find())
         {
             throw new ConfigException(where + "a comment needs a separate line, '" +

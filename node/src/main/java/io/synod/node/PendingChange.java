@@ -66,7 +66,8 @@ final class PendingChange
             result = MemberChangeResult.DONE;
             return true;
         }
-        // Leaders of earlier releases reply before the change is decided, and a deposed leader does not know.
+        // Leaders of earlier releases reply before the change is decided, and a deposed leader does not know the
+        // outcome.
         result = reply.result() > 0 ? MemberChangeResult.BUSY : MemberChangeResult.of(reply.result());
         mayBeDone |= reply.result() > 0 || result == MemberChangeResult.NO_LEADER;
         if (result == MemberChangeResult.LEADER_LEAVES)
@@ -76,7 +77,7 @@ final class PendingChange
         return result.isFinal() && confirmRefusal();
     }
 
-    /** Needs no polling, because members announce a new leader without being asked. */
+    /** Waits for the new leader. That needs no requests, because members announce a new leader without being asked. */
     private boolean awaitTransfer(final Changed reply) throws InterruptedException
     {
         return calls.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);

@@ -132,7 +132,9 @@ public final class StatusClient implements AutoCloseable
         return changed == null ? null : changed.result();
     }
 
-    /** These methods declare no {@link InterruptedException}, so an interrupt causes Agrona's unchecked exception. */
+    /**
+     * Runs a request. This class declares no {@link InterruptedException}, so it throws Agrona's unchecked exception.
+     */
     static <T> T uninterrupted(final Request<T> request)
     {
         try

@@ -357,8 +357,8 @@ public final class SynodNode extends MainLog
      *
      * @param sequence the last command that is no longer needed, at least 1. A value below an earlier one has no
      *                 effect.
-     * @throws IllegalStateException if this node hosts a state machine, or sets {@code retention.bytes} or
-     *         {@code retention.age}, since those determine retention instead.
+     * @throws IllegalStateException if this node runs a state machine, or sets {@code retention.bytes} or {@code
+     *     retention.age}, since those determine retention instead.
      */
     public void releaseThrough(final long sequence)
     {

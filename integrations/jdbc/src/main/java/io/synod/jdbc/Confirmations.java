@@ -18,8 +18,8 @@ final class Confirmations
 {
     private static final long MIN_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     /**
-     * The cluster cannot be replaced within this time, because a restore must stop it, write new directories and elect
-     * a new leader.
+     * The cluster cannot be replaced this soon after a check, because a restore must stop it, write new directories and
+     * elect a new leader.
      */
     private static final long SAME_CLUSTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 

@@ -151,7 +151,7 @@ enum Dialect
     /** Makes sure that no statement of the open transaction waits for a lock forever. */
     void limitLockWaits(final Connection connection, final long timeoutMs) throws SQLException
     {
-        // InnoDB has a limit by default.
+        // InnoDB limits lock waits by default.
     }
 
     /** Called when the open transaction has changed this row, so that {@link #endLockHolder} can find its session. */

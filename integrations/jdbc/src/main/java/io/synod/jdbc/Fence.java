@@ -17,7 +17,7 @@ final class Fence
      * How long a lock may be held before its session is terminated. This doubles each time, because if batches take
      * longer than the stall timeout, two instances would otherwise terminate each other's sessions forever.
      */
-    private long patienceNs;
+    private long lockTimeoutNs;
     private boolean isLocked;
     private long lockedSinceNs;
 
@@ -26,7 +26,7 @@ final class Fence
         this.partition = partition;
         this.settings = settings;
         this.offsets = offsets;
-        patienceNs = settings.stallTimeoutNs();
+        lockTimeoutNs = settings.stallTimeoutNs();
     }
 
     /** Returns whether the offset is locked, and treats that like a failed attempt to move it. */
@@ -50,7 +50,7 @@ final class Fence
             isLocked = true;
             lockedSinceNs = System.nanoTime() - OffsetTable.LOCK_WAIT.toNanos();
         }
-        if (System.nanoTime() - lockedSinceNs < patienceNs)
+        if (System.nanoTime() - lockedSinceNs < lockTimeoutNs)
         {
             return;
         }
@@ -60,7 +60,7 @@ final class Fence
         {
             if (offsets.endLockHolder(partition, offset))
             {
-                patienceNs *= 2;
+                lockTimeoutNs *= 2;
                 SinkTask.LOGGER.log(Level.WARNING, settings + " has ended " + session);
             }
             else
@@ -84,7 +84,7 @@ final class Fence
     {
         if (tookNs < settings.stallTimeoutNs())
         {
-            patienceNs = settings.stallTimeoutNs();
+            lockTimeoutNs = settings.stallTimeoutNs();
         }
     }
 }

@@ -4,7 +4,7 @@ package io.synod.jdbc;
 import io.synod.LogPosition;
 
 /**
- * How far a partition has been written: a {@link LogPosition}, or the start of the log, whichever log that is.
+ * How far a partition has been written: a {@link LogPosition}, or the start of any log.
  *
  * @param logId        the partition's log, or {@link LogPosition#UNKNOWN_LOG}.
  * @param nextSequence the next record to write, or {@link #OLDEST}.

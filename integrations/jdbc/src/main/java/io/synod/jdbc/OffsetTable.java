@@ -31,13 +31,16 @@ final class OffsetTable
     static final Duration LOCK_WAIT = Duration.ofSeconds(1);
     private static final int PING_SECONDS = 5;
 
-    /** The outcomes of {@link #begin}. Only the first leaves a transaction open. */
+    /**
+     * The outcomes of {@link #begin}: this sink has moved the offset, another has, or the row is locked. Only {@code
+     * WON} leaves a transaction open.
+     */
     enum Claim
     {
         WON, MOVED, LOCKED
     }
 
-    /** A change of an offset that an operator may make. */
+    /** An offset change that an error message suggests to the operator. */
     record Move(int partition, Offset from, Offset to)
     {
     }

@@ -27,7 +27,7 @@ final class PartitionWriter<R>
     private final Source<R> source;
     private final OffsetTable offsets;
     private final Progress progress;
-    /** The records from the offset on. */
+    /** The records that were read but not written, starting at the offset. */
     private final List<Item<R>> pending = new ArrayList<>();
     private final Backoff backoff = new Backoff();
     private final Fence fence;
@@ -38,7 +38,7 @@ final class PartitionWriter<R>
     private boolean isStandingBy;
     private boolean isReading;
     /** Whether the source is positioned right after the pending records. */
-    private boolean isInStep;
+    private boolean isSourcePositioned;
     /** The log has nothing before this sequence. */
     private long firstSequence;
     /** Why the offset does not fit the log, or null. */
@@ -46,8 +46,8 @@ final class PartitionWriter<R>
     /** The maximum batch size. It is halved after a failure, to isolate a bad record, and doubled after a success. */
     private int batchLimit;
     private int failedAttempts;
-    /** Why the first pending record has been given up on, or null. */
-    private SinkException givenUp;
+    /** Why the first pending record will be skipped, or null. */
+    private SinkException skipCause;
 
     PartitionWriter(
         final int partition, final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets,
@@ -83,7 +83,7 @@ final class PartitionWriter<R>
             }
             isReading = false;
         }
-        else if (!isReading || !isInStep)
+        else if (!isReading || !isSourcePositioned)
         {
             if (offset.isStart() || settings.isChosenStart(offset))
             {
@@ -94,7 +94,7 @@ final class PartitionWriter<R>
                 source.seek(partition, offset.position());
             }
             isReading = true;
-            isInStep = true;
+            isSourcePositioned = true;
         }
     }
 
@@ -112,7 +112,7 @@ final class PartitionWriter<R>
     void onTruncated(final long newFirstSequence)
     {
         firstSequence = newFirstSequence;
-        isInStep = false;
+        isSourcePositioned = false;
         isOffsetCertain = false;
     }
 
@@ -123,7 +123,7 @@ final class PartitionWriter<R>
     void onInvalid(final PositionException cause)
     {
         invalid = cause;
-        isInStep = false;
+        isSourcePositioned = false;
         isOffsetCertain = false;
     }
 
@@ -175,7 +175,7 @@ final class PartitionWriter<R>
         else
         {
             pending.clear();
-            isInStep = false;
+            isSourcePositioned = false;
             moveTo(stored);
         }
         if (isStandingBy)
@@ -200,7 +200,7 @@ final class PartitionWriter<R>
     {
         offset = newOffset;
         failedAttempts = 0;
-        givenUp = null;
+        skipCause = null;
         invalid = null;
         backoff.reset();
         fence.onUnlocked();
@@ -211,11 +211,11 @@ final class PartitionWriter<R>
     /** Returns whether the batch was committed. */
     private boolean writeBatch() throws SQLException
     {
-        if (givenUp == null && pending.get(0).undecodable() != null)
+        if (skipCause == null && pending.get(0).undecodable() != null)
         {
             giveUp(Reason.UNDECODABLE, "it cannot be decoded", pending.get(0).undecodable().getCause());
         }
-        final List<R> records = givenUp != null ? List.of() : pending.stream().limit(batchLimit)
+        final List<R> records = skipCause != null ? List.of() : pending.stream().limit(batchLimit)
             .takeWhile(item -> item.undecodable() == null).map(Item::record).toList();
         final int count = Math.max(1, records.size());
         final Item<R> last = pending.get(count - 1);
@@ -236,12 +236,12 @@ final class PartitionWriter<R>
             onFailure(count, next, ex);
             return false;
         }
-        if (givenUp != null)
+        if (skipCause != null)
         {
             SinkTask.LOGGER.log(Level.WARNING, settings + " has skipped " + source.nameOf(partition, last.sequence()),
-                givenUp.getCause());
+                skipCause.getCause());
         }
-        progress.consecutiveSkips = givenUp == null ? 0 : progress.consecutiveSkips + 1;
+        progress.consecutiveSkips = skipCause == null ? 0 : progress.consecutiveSkips + 1;
         isOffsetCertain = true;
         pending.subList(0, count).clear();
         batchLimit = (int)Math.min(settings.batchSize(), 2L * batchLimit);
@@ -270,14 +270,14 @@ final class PartitionWriter<R>
     {
         try
         {
-            if (givenUp == null)
+            if (skipCause == null)
             {
                 settings.handler().write(offsets.forHandler(), records);
             }
             else
             {
                 final Optional<R> record = Optional.ofNullable(pending.get(0).record());
-                settings.skipHandler().onSkip(offsets.forHandler(), record, givenUp);
+                settings.skipHandler().onSkip(offsets.forHandler(), record, skipCause);
             }
         }
         finally
@@ -304,9 +304,9 @@ final class PartitionWriter<R>
             throw new SQLTransientException(cause.toString(), cause);
         }
         isOffsetCertain = true;
-        if (givenUp != null)
+        if (skipCause != null)
         {
-            throw failure(Reason.REJECTED, givenUp.sequence(), "the skip handler failed: " + cause, cause);
+            throw failure(Reason.REJECTED, skipCause.sequence(), "the skip handler failed: " + cause, cause);
         }
         if (count == 1 && ++failedAttempts < settings.attempts())
         {
@@ -342,7 +342,7 @@ final class PartitionWriter<R>
                 " records, so the cause is probably in the handler, the codec or the schema. Fix it and start the " +
                 "sink again, or raise maxConsecutiveSkips", cause);
         }
-        givenUp = failure(reason, sequence, problem, cause);
+        skipCause = failure(reason, sequence, problem, cause);
     }
 
     private SinkException failure(final Reason reason, final long sequence, final String why, final Throwable cause)

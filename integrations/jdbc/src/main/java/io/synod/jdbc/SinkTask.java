@@ -41,7 +41,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
     /** The number of partitions whose rows have been created. */
     private int rows;
     /** The largest number of records that any partition has received in this round. */
-    private int fullest;
+    private int maxPending;
     /**
      * Whether the last failure was a timeout. The handler may then have waited for a stalled instance's rows, so that
      * instance's session must be terminated first.
@@ -107,7 +107,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
         {
             onLogFailure(ex);
         }
-        return fullest;
+        return maxPending;
     }
 
     /** Throws unless the sink can continue. */
@@ -151,11 +151,12 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
     private void read() throws InterruptedException
     {
         writers.values().forEach(PartitionWriter::pauseOrResume);
-        fullest = 0;
+        maxPending = 0;
         final long startBytes = source.bytesRead();
         Duration wait = IDLE_WAIT;
-        while (fullest < settings.batchSize() && source.bytesRead() - startBytes < MAX_BYTES && !progress.isClosing &&
-            source.poll(Math.min(POLL_LIMIT, settings.batchSize() - fullest), wait) > 0)
+        while (maxPending < settings.batchSize() && source.bytesRead() - startBytes < MAX_BYTES &&
+            !progress.isClosing &&
+            source.poll(Math.min(POLL_LIMIT, settings.batchSize() - maxPending), wait) > 0)
         {
             wait = Duration.ZERO;
         }
@@ -263,7 +264,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
     @Override
     public void onItem(final int partition, final Source.Item<R> item)
     {
-        fullest = Math.max(fullest, writers.get(partition).add(item));
+        maxPending = Math.max(maxPending, writers.get(partition).add(item));
     }
 
     @Override

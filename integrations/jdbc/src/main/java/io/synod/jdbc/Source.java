@@ -16,7 +16,10 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
-/** The partitions that a sink reads. A newly assigned partition is paused. One thread makes all calls. */
+/**
+ * The partitions that a sink reads, from a log or a topic. A newly assigned partition is paused. One thread makes all
+ * calls.
+ */
 abstract class Source<R>
 {
     /** A record, or the reason why it cannot be decoded. */

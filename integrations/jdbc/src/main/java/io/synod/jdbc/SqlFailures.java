@@ -67,7 +67,7 @@ final class SqlFailures
             isGeneral(ex) && ex.getErrorCode() == LOCK_WAIT_TIMEOUT);
     }
 
-    /** Whether the same records may succeed later, without anyone changing them or the handler. */
+    /** Whether the same records may succeed later, without a change to them or to the handler. */
     static boolean isTransient(final Throwable thrown)
     {
         return isTimeout(thrown) || any(thrown, ex -> hasState(ex, TRANSIENT) || isTransientType(ex) ||

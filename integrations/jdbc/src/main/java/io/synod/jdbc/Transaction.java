@@ -8,7 +8,8 @@ import java.util.UUID;
 /**
  * The transaction of one batch. MariaDB commits an ordinary transaction before DDL and many other statements, which
  * would store the offset without the rows. Inside an XA transaction it rejects those statements instead. So the sink
- * uses one there, and commits it in one phase: it is never prepared, and needs neither a privilege nor recovery.
+ * uses an XA transaction on MariaDB, and commits it in one phase: it is never prepared, and needs neither a privilege
+ * nor recovery.
  *
  * @param xid the quoted id of the XA transaction; null for an ordinary transaction.
  */

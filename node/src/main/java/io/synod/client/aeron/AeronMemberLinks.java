@@ -11,18 +11,18 @@ import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
 
-/** The links of one connection to the members, over the channels that it shares with others. */
+/** Implements {@link MemberLinks} for one connection, over the Aeron channels that it shares with other connections. */
 public final class AeronMemberLinks implements MemberLinks
 {
     /**
-     * Fills one datagram on loopback. On Ethernet it is split into datagrams of equal length, which UDP offload sends
-     * in one system call, regardless of the commands' lengths.
+     * A batch of this length fills one datagram on loopback. On Ethernet it is split into datagrams of equal length,
+     * which UDP offload sends in one system call, regardless of the commands' lengths.
      */
     private static final int MAX_BATCH_LENGTH =
         (32 << 10) - DataHeaderFlyweight.HEADER_LENGTH - RequestEncoder.APPEND_HEAD_LENGTH;
 
     private final SharedChannels shared;
-    /** Null for log 0. */
+    /** Null for the main log. */
     private final LogRoute route;
     private final RequestOutbox[] outboxes = new RequestOutbox[Ballot.MAX_MEMBER_ID + 1];
     private int[] memberIds = {};
@@ -52,7 +52,7 @@ public final class AeronMemberLinks implements MemberLinks
     }
 
     /** Sets the members to use from now on. Links to the previous members stay open. */
-    void goTo(final long all)
+    void useMembers(final long all)
     {
         final int[] ids = new int[MemberSet.size(all)];
         int i = 0;
@@ -79,7 +79,7 @@ public final class AeronMemberLinks implements MemberLinks
     {
         if (route != null)
         {
-            // Only log 0 decides which nodes there are.
+            // Only the main log decides which nodes there are.
             route.onMembers(newMembers);
             return;
         }

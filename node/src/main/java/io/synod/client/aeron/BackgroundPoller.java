@@ -19,32 +19,32 @@ final class BackgroundPoller
     private static final long NEGLECT_NS = 5_000_000L;
     private static final long BUSY_NAP_NS = 1_000_000L;
     private static final long IDLE_NAP_NS = 10_000_000L;
-    /** The nap once no handle has been neglected for {@link #ALERT_NS}, and after a failure. */
+    /** The sleep time once no handle has been neglected for {@link #ALERT_NS}, and after a failure. */
     private static final long REST_NS = 100_000_000L;
     private static final long ALERT_NS = 1_000_000_000L;
     /** Each handle adds this much to the polling interval, so that thousands of idle handles cost little. */
     private static final long SHARE_NS = 100_000L;
 
-    private final List<Ward> wards = new CopyOnWriteArrayList<>();
+    private final List<Registration> registrations = new CopyOnWriteArrayList<>();
     /** Null while there are no handles. Written under this object's monitor. */
     private volatile Thread thread;
 
-    private static final class Ward
+    private static final class Registration
     {
         private final ClientConnection connection;
-        private final IntSupplier tend;
+        private final IntSupplier poll;
         private volatile long dueNs = System.nanoTime();
 
-        private Ward(final ClientConnection connection, final IntSupplier tend)
+        private Registration(final ClientConnection connection, final IntSupplier poll)
         {
             this.connection = connection;
-            this.tend = tend;
+            this.poll = poll;
         }
     }
 
-    synchronized void add(final ClientConnection connection, final IntSupplier tend)
+    synchronized void add(final ClientConnection connection, final IntSupplier poll)
     {
-        wards.add(new Ward(connection, tend));
+        registrations.add(new Registration(connection, poll));
         if (thread == null)
         {
             thread = Daemon.start("synod-caretaker", this::run);
@@ -53,7 +53,7 @@ final class BackgroundPoller
 
     synchronized void remove(final ClientConnection connection)
     {
-        if (wards.removeIf(ward -> ward.connection == connection) && wards.isEmpty())
+        if (registrations.removeIf(registration -> registration.connection == connection) && registrations.isEmpty())
         {
             LockSupport.unpark(thread);
             thread = null;
@@ -74,7 +74,7 @@ final class BackgroundPoller
             long napNs;
             try
             {
-                napNs = tendNeglected(nowNs);
+                napNs = pollNeglected(nowNs);
             }
             catch (final Throwable ex)
             {
@@ -90,23 +90,24 @@ final class BackgroundPoller
             {
                 napNs = IDLE_NAP_NS;
             }
-            // An interrupt would end every later nap at once.
+            // An interrupt would end every later sleep at once.
             Thread.interrupted();
             LockSupport.parkNanos(this, napNs);
         }
     }
 
     /** Returns how long to sleep. */
-    private long tendNeglected(final long nowNs)
+    private long pollNeglected(final long nowNs)
     {
         ClientConnection neglected = null;
         int workCount = 0;
-        for (final Ward ward : wards)
+        for (final Registration registration : registrations)
         {
-            if (nowNs - ward.connection.attendedNs() >= NEGLECT_NS)
+            if (nowNs - registration.connection.polledUntilNs() >= NEGLECT_NS)
             {
-                neglected = ward.connection;
-                workCount += nowNs - ward.dueNs >= 0 || neglected.hasNewAnswers() ? tend(ward, nowNs) : 0;
+                neglected = registration.connection;
+                workCount += nowNs - registration.dueNs >= 0 || neglected.hasNewAnswers() ? poll(registration, nowNs) :
+                    0;
             }
         }
         if (neglected == null)
@@ -117,12 +118,12 @@ final class BackgroundPoller
         return neglected.workShared() > 0 ? 0 : workCount > 0 ? BUSY_NAP_NS : IDLE_NAP_NS;
     }
 
-    private int tend(final Ward ward, final long nowNs)
+    private int poll(final Registration registration, final long nowNs)
     {
-        // If this throws, the other handles get their turn first.
-        ward.dueNs = nowNs + ALERT_NS;
-        final int workCount = ward.tend.getAsInt();
-        ward.dueNs = workCount > 0 ? nowNs : nowNs + wards.size() * SHARE_NS;
+        // If this throws, the other handles are polled before this one is retried.
+        registration.dueNs = nowNs + ALERT_NS;
+        final int workCount = registration.poll.getAsInt();
+        registration.dueNs = workCount > 0 ? nowNs : nowNs + registrations.size() * SHARE_NS;
         return workCount;
     }
 }

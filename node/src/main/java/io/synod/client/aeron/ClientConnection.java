@@ -28,21 +28,26 @@ import io.synod.transport.client.ReplyInbox;
 
 /**
  * The connection of one appender or subscription to all members. It owns a connection id, an inbox of responses and, if
- * it subscribes, a command stream. It shares everything else with other connections. One thread at a time may use it.
+ * it subscribes, a command stream. It shares everything else with other connections: running the transport and
+ * distributing the received frames is the <i>shared work</i> of {@link SharedChannels}. One thread at a time may use
+ * it.
  */
 public final class ClientConnection implements AutoCloseable
 {
     /**
-     * Holds the responses to all requests that a session may have in flight, even without polls. Responses beyond that
-     * are dropped, and the client asks again, as after a broken connection.
+     * Large enough for the responses to all requests that a session may have in flight, even without polls. Responses
+     * beyond that are dropped, and the client asks again, as after a broken connection.
      */
     private static final int MAX_REPLIES_LENGTH = 32 << 20;
 
-    /** Frames beyond this stay in their stream, which applies back pressure to the member. */
+    /**
+     * The inbox size for a dedicated command stream. Further frames stay in the stream, which applies back pressure.
+     */
     private static final int MAX_COMMANDS_LENGTH = 256 << 10;
 
     /**
-     * Flow control keeps an inbox far below this size. Frames beyond it are dropped, and the subscription asks again.
+     * The inbox size for the shared command stream. Flow control keeps the inbox far smaller. Further frames are
+     * dropped, and the subscription asks again.
      */
     private static final int MAX_SHARED_COMMANDS_LENGTH = 4 * SharedCommands.MAX_WINDOW;
 
@@ -50,27 +55,27 @@ public final class ClientConnection implements AutoCloseable
 
     private final SharedChannels shared;
     private final ClientIdentity identity;
-    /** The route and the place are null for log 0. */
+    /** The route and the location are null for the main log. */
     private final LogRoute route;
-    private LogRoute.Place place;
+    private LogRoute.Location location;
     private final AeronMemberLinks links;
     private final WaitWatch waits;
     private final long seed = newConnectionId();
     private final FrameInbox answers = new FrameInbox(MAX_REPLIES_LENGTH);
-    private ControlledFrameHandler repliesTaker;
-    private ControlledFrameHandler commandsTaker;
+    private ControlledFrameHandler repliesHandler;
+    private ControlledFrameHandler commandsHandler;
     private ReplyInbox repliesInbox;
     private CommandsInbox commandsInbox;
     private long openings;
-    private boolean isCarried;
+    private boolean skipsSharedWork;
 
-    /** For {@link WorkTurns#claim}. */
+    /** The time of the last shared work that this connection has seen, for {@link WorkTurns#claim}. */
     long seenTurnNs;
     private volatile boolean sharesCommands;
     /** The thread that waits for shared commands; null if there is none. */
     private volatile Thread waiter;
     /** When the application last polled, or the time by which it will poll again. Read by the background poller. */
-    private final AtomicLong attendedNs = new AtomicLong(System.nanoTime());
+    private final AtomicLong polledUntilNs = new AtomicLong(System.nanoTime());
     /** Null until the first blocking poll. */
     private volatile Sleeper sleeper;
     /** Guarded by this object's monitor. */
@@ -111,11 +116,7 @@ public final class ClientConnection implements AutoCloseable
         return channels.newConnection();
     }
 
-    /**
-     * Sets the inboxes for messages of members.
-     *
-     * @param newCommandsInbox receives commands; null without subscriptions.
-     */
+    /** Sets the inboxes for members' messages. The inbox for commands is null without subscriptions. */
     public void receiveWith(final ReplyInbox newRepliesInbox, final CommandsInbox newCommandsInbox)
     {
         repliesInbox = newRepliesInbox;
@@ -134,7 +135,7 @@ public final class ClientConnection implements AutoCloseable
     void subscribe(final SubscriberCore core)
     {
         sharesCommands = route != null;
-        isCarried = sharesCommands;
+        skipsSharedWork = sharesCommands;
         receiveWith(core, core);
     }
 
@@ -144,12 +145,12 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /** Does the shared work if it is overdue, so that a subscription does not wait for another thread to wake up. */
-    int help(final long nowNs)
+    int workIfOverdue(final long nowNs)
     {
         return shared.turns().claimForSubscriber(nowNs) ? shared.work(this) : 0;
     }
 
-    /** Transmits what a {@link #carried} connection has queued, or wakes a thread that will. */
+    /** Transmits what a {@link #withoutSharedWork} connection has queued, or wakes a thread that will. */
     void flush()
     {
         if (shared.isDrivenByPolls() && (shared.isWorking() || shared.work(this) == 0))
@@ -158,7 +159,7 @@ public final class ClientConnection implements AutoCloseable
         }
     }
 
-    /** Sets the thread that shared commands unpark; null for none. */
+    /** Sets the thread to unpark when commands arrive on the shared stream; null for none. */
     void unparkOnArrival(final Thread thread)
     {
         waiter = thread;
@@ -169,47 +170,47 @@ public final class ClientConnection implements AutoCloseable
     {
         openings = shared.openings();
         final long id = connectionId;
-        place = route == null ? null : route.place();
-        final ClientIdentity log = route == null ? identity : new ClientIdentity(identity.clusterId(), place.id());
+        location = route == null ? null : route.location();
+        final ClientIdentity log = route == null ? identity : new ClientIdentity(identity.clusterId(), location.id());
         links.use(log, id, commandsStreamId);
         chooseMembers();
         final ReplyAdapter repliesAdapter = new ReplyAdapter(log, id, repliesInbox);
-        repliesTaker = (buffer, offset, length) ->
+        repliesHandler = (buffer, offset, length) ->
         {
             repliesAdapter.onFrame(buffer, offset, length);
             return true;
         };
-        commandsTaker = commandsInbox == null ? null : new CommandsAdapter(log, id, commandsInbox)::onFrame;
+        commandsHandler = commandsInbox == null ? null : new CommandsAdapter(log, id, commandsInbox)::onFrame;
     }
 
     private void chooseMembers()
     {
         final long nodes = shared.directory().members().members();
-        links.goTo(route == null ? nodes : nodes & place.replicas());
+        links.useMembers(route == null ? nodes : nodes & location.replicas());
     }
 
     @SuppressWarnings("ReferenceEquality") // Each change creates a new instance.
     private void followRoute()
     {
         route.checkCluster(shared.directory().replacedBy());
-        final LogRoute.Place present = route.place();
-        if (present.id() != place.id())
+        final LogRoute.Location current = route.location();
+        if (current.id() != location.id())
         {
             renew();
             // Nothing was sent before the log's id was known, so the client need not reconnect.
             links.settle();
         }
-        else if (present != place)
+        else if (current != location)
         {
-            place = present;
+            location = current;
             chooseMembers();
         }
     }
 
     /** Leaves the work of the transport to another connection that the same thread polls. */
-    public ClientConnection carried()
+    public ClientConnection withoutSharedWork()
     {
-        isCarried = true;
+        skipsSharedWork = true;
         return this;
     }
 
@@ -281,7 +282,7 @@ public final class ClientConnection implements AutoCloseable
     public int work()
     {
         links.settle();
-        final int workCount = !isCarried && (route == null || shared.turns().claim(this)) ? shared.work(this) : 0;
+        final int workCount = !skipsSharedWork && (route == null || shared.turns().claim(this)) ? shared.work(this) : 0;
         if (openings != shared.openings())
         {
             renew();
@@ -300,16 +301,16 @@ public final class ClientConnection implements AutoCloseable
         return shared.workWhileClosing(this);
     }
 
-    /** Hands the answers of members to the inbox. */
+    /** Passes the members' responses to the inbox. */
     public int pollReplies()
     {
-        return answers.poll(repliesTaker);
+        return answers.poll(repliesHandler);
     }
 
-    /** Hands the commands and backups of members to the inbox. */
+    /** Passes the received commands and backup parts to the inbox. */
     public int pollCommands()
     {
-        return commands.poll(commandsTaker);
+        return commands.poll(commandsHandler);
     }
 
     /** Whether a frame of commands is waiting because the inbox declined it. */
@@ -325,19 +326,18 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Registers an action that the background poller calls while the application does not poll.
-     *
-     * @param tend does the work of a poll without calling a handler, and returns the work count.
+     * Registers an action that the background poller calls while the application does not poll. The action does the
+     * work of a poll without calling a handler, and returns the work count.
      */
-    void tendWith(final IntSupplier tend)
+    void pollInBackgroundWith(final IntSupplier poll)
     {
-        shared.backgroundPoller().add(this, tend);
+        shared.backgroundPoller().add(this, poll);
     }
 
     /** Keeps the background poller away until the given time, because the application's thread is polling. */
-    void attendUntil(final long timeNs)
+    void markPolledUntil(final long timeNs)
     {
-        attendedNs.setOpaque(timeNs);
+        polledUntilNs.setOpaque(timeNs);
     }
 
     /** Begins a wait for commands, which {@link #endWait} must end. Their arrival wakes the returned sleeper. */
@@ -393,9 +393,9 @@ public final class ClientConnection implements AutoCloseable
 
     // Called by the background poller.
 
-    long attendedNs()
+    long polledUntilNs()
     {
-        return attendedNs.getOpaque();
+        return polledUntilNs.getOpaque();
     }
 
     boolean hasNewAnswers()

@@ -15,7 +15,7 @@ import io.synod.AnswerHandler;
 
 /**
  * The outcomes and answers that the {@link BackgroundPoller} has received, kept in order for the application's next
- * poll. Only the background poller allocates. One thread at a time.
+ * poll. Only the background poller allocates memory here. One thread at a time may use this class.
  */
 final class DeferredCalls
 {

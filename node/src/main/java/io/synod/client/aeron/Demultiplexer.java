@@ -12,8 +12,8 @@ import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.client.ReplyAdapter;
 
 /**
- * The connections that share a process's channels. Moves each frame that arrives into its connection's inbox. Only for
- * the thread that does the shared work, except where noted.
+ * Tracks the connections that share a process's channels, and moves each received frame into its connection's inbox.
+ * Except where noted, only the thread that is running the {@link SharedChannels} may call these methods.
  */
 final class Demultiplexer
 {
@@ -99,9 +99,9 @@ final class Demultiplexer
     }
 
     /**
-     * Receives responses and shared commands for all connections, and dedicated commands for some.
+     * Receives the responses and the shared command stream for all connections, and polls some dedicated streams.
      *
-     * @param caller         the connection that does the shared work.
+     * @param caller the connection whose thread is running the channels.
      * @param hasTransferred whether the transport has just done work, so that sleeping subscribers may have commands.
      */
     int receive(final ClientConnection caller, final boolean hasTransferred)

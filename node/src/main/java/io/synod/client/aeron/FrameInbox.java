@@ -33,17 +33,13 @@ final class FrameInbox
     private int offset;
     private int limit;
 
-    /**
-     * Creates an empty inbox.
-     *
-     * @param maxLength the bytes that may wait in a buffer; a single frame may be longer.
-     */
+    /** {@code maxLength} limits the bytes that may wait in a buffer, but a single frame may be longer. */
     FrameInbox(final int maxLength)
     {
         this.maxLength = maxLength;
     }
 
-    /** Copies a frame. False if there is no room. */
+    /** Copies a frame. Returns false if the inbox is full. */
     synchronized boolean add(final DirectBuffer buffer, final int from, final int length)
     {
         final int end = addedLength + recordLength(length);
@@ -73,7 +69,7 @@ final class FrameInbox
      * Delivers frames in order until one is declined, which is delivered again next time. Frames added meanwhile wait
      * for the next call.
      */
-    int poll(final ControlledFrameHandler taker)
+    int poll(final ControlledFrameHandler handler)
     {
         if (offset == limit && hasAdded)
         {
@@ -86,7 +82,7 @@ final class FrameInbox
             final int length = handled.getInt(from);
             // Advanced before the call, so that a frame whose handler throws is not delivered again.
             offset += recordLength(length);
-            if (!taker.onFrame(handled, from + HEAD_LENGTH, length))
+            if (!handler.onFrame(handled, from + HEAD_LENGTH, length))
             {
                 offset = from;
                 return frames;
@@ -96,15 +92,13 @@ final class FrameInbox
         return frames;
     }
 
-    /**
-     * Whether the last {@link #poll} stopped at a frame that the handler declined. For the thread that handles frames.
-     */
+    /** Whether the last {@link #poll} stopped at a frame that the handler declined. Only its thread may call this. */
     boolean isBlocked()
     {
         return offset < limit;
     }
 
-    /** Whether frames were added since {@link #poll} last took them. For any thread. */
+    /** Whether frames were added since {@link #poll} last took them. Any thread may call this. */
     boolean hasAdded()
     {
         return hasAdded;

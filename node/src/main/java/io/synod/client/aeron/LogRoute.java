@@ -10,9 +10,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ClusterMembers;
 
 /**
- * Where the replicas of a named log are, for all connections of a process to that log. Its owner looks them up in the
- * catalog, and the replicas report their own membership changes. Requests wait until the first {@link #update}.
- * Thread-safe.
+ * Tracks which members have the replicas of a named log, for all connections of a process to that log. Its owner looks
+ * them up in the catalog, and the replicas report their own membership changes. Requests wait until the first {@link
+ * #update}. Thread-safe.
  */
 public final class LogRoute
 {
@@ -25,7 +25,7 @@ public final class LogRoute
      * @param id       0 until it is known.
      * @param replicas as in {@link MemberSet}.
      */
-    record Place(int id, long replicas)
+    record Location(int id, long replicas)
     {
     }
 
@@ -42,14 +42,14 @@ public final class LogRoute
 
     private final String name;
     private final Runnable onLost;
-    private volatile Place place = new Place(0, MemberSet.EMPTY);
+    private volatile Location location = new Location(0, MemberSet.EMPTY);
     /** Null while the log can be used. */
     private volatile Failure failure;
 
-    /** The log's formation id, as first reported; 0 until then. */
+    /** The log's formation id as first reported, or 0. A restored or recovered log has another one. */
     private final AtomicLong formation = new AtomicLong();
-    /** See {@link MemberDirectory#replacedBy}. */
     private volatile long lastFormation;
+    /** The value of {@link MemberDirectory#replacedBy} when the log was looked up. */
     private volatile long cluster;
     private volatile boolean outlivesCluster;
 
@@ -61,7 +61,7 @@ public final class LogRoute
     private long lookupDueNs = System.nanoTime();
 
     /**
-     * Starts without an id and without replicas.
+     * Creates a route that has no log id and no replicas yet.
      *
      * @param onLost called while a connection finds no leader, first after about 100 ms and then up to once a second.
      *               The log may have moved, or may have been dropped. Runs on a thread that polls, so it must neither
@@ -82,18 +82,18 @@ public final class LogRoute
      */
     public synchronized void update(final int id, final long replicas)
     {
-        if (id < 1 || place.id() != 0 && place.id() != id)
+        if (id < 1 || location.id() != 0 && location.id() != id)
         {
-            throw new IllegalArgumentException("log '" + name + "' with id " + place.id() + " cannot get id " + id);
+            throw new IllegalArgumentException("log '" + name + "' with id " + location.id() + " cannot get id " + id);
         }
-        moveTo(new Place(id, replicas | reported));
+        moveTo(new Location(id, replicas | reported));
     }
 
-    private void moveTo(final Place next)
+    private void moveTo(final Location next)
     {
-        if (failure == null && !next.equals(place))
+        if (failure == null && !next.equals(location))
         {
-            place = next;
+            location = next;
         }
     }
 
@@ -106,7 +106,7 @@ public final class LogRoute
         if (failure == null)
         {
             failure = new Failure(reason, message);
-            place = new Place(place.id(), MemberSet.EMPTY);
+            location = new Location(location.id(), MemberSet.EMPTY);
         }
     }
 
@@ -140,7 +140,7 @@ public final class LogRoute
         }
     }
 
-    /** Returns the formation that a replica has reported last; 0 before the first report. */
+    /** Returns the formation id that a replica has reported last; 0 before the first report. */
     public long lastFormation()
     {
         return lastFormation;
@@ -164,13 +164,13 @@ public final class LogRoute
     /** Returns 0 before the first {@link #update}. */
     public int id()
     {
-        return place.id();
+        return location.id();
     }
 
     /** The members that connections use, as a {@link MemberSet}. */
     public long replicas()
     {
-        return place.replicas();
+        return location.replicas();
     }
 
     public boolean hasFailed()
@@ -188,29 +188,29 @@ public final class LogRoute
         }
     }
 
-    Place place()
+    Location location()
     {
-        return place;
+        return location;
     }
 
-    /** A replica has reported the log's membership. */
+    /** Called when a replica has reported the log's membership. */
     synchronized void onMembers(final ClusterMembers members)
     {
         if (members.epoch() > epoch)
         {
             epoch = members.epoch();
             reported = members.voters() | members.learners();
-            moveTo(new Place(place.id(), reported));
+            moveTo(new Location(location.id(), reported));
         }
     }
 
-    /** A connection has found a leader after it had none. */
+    /** Called when a connection has found a leader after it had none. */
     synchronized void onLeader()
     {
         lookupIntervalNs = FIRST_LOOKUP_INTERVAL_NS;
     }
 
-    /** A connection has had no leader for a while. */
+    /** Called when a connection has had no leader for a while. */
     void onNoLeader(final long nowNs)
     {
         if (claimLookup(nowNs))

@@ -11,20 +11,20 @@ import io.synod.transport.client.ClusterMembers;
 
 /**
  * The addresses of the members that a process uses, and the newest membership that members have reported. Any
- * connection may record a membership; the thread that does the shared work switches to its addresses.
+ * connection may record a membership; the thread that is running the {@link SharedChannels} switches to its addresses.
  */
 final class MemberDirectory
 {
     /** The recheck interval: a member that has moved seems reachable at its old address for a few seconds. */
-    private static final long AGAIN_NS = 1_000_000_000L;
+    private static final long RECHECK_NS = 1_000_000_000L;
 
     private final MemberAddresses configured;
     private volatile MemberAddresses members;
     private boolean isFollowing = true;
     private volatile int epoch;
-    /** The formation id of the last cluster that replaced another; 0 if none has. */
+    /** The formation id, which identifies a cluster, of the last cluster that replaced another; 0 if none has. */
     private volatile long formation;
-    /** Null once it has been applied. */
+    /** The newest reported membership; null once it has been applied. */
     private volatile ClusterMembers latest;
     /** The membership need not be checked before this time. */
     private volatile long notBeforeNs = System.nanoTime();
@@ -78,10 +78,8 @@ final class MemberDirectory
     }
 
     /**
-     * Records that a new cluster has replaced the previous one.
-     *
-     * @param newFormation the new cluster's formation id; every connection that notices reports it.
-     * @param reported     the new cluster's membership; null if none was reported.
+     * Records that a new cluster has replaced the previous one. Every connection that notices calls this, with the new
+     * cluster's formation id and its membership, which is null if none was reported.
      */
     synchronized void replace(final long newFormation, final ClusterMembers reported)
     {
@@ -132,7 +130,7 @@ final class MemberDirectory
             isMoving[0] |= stays && !members.address(id).equals(address);
             isNew[0] |= !stays && !(members.contains(id) && members.address(id).equals(address));
         });
-        notBeforeNs = System.nanoTime() + AGAIN_NS;
+        notBeforeNs = System.nanoTime() + RECHECK_NS;
         latest = isMoving[0] ? latest : null;
         return isNew[0] ? MemberAddresses.of(next) : null;
     }

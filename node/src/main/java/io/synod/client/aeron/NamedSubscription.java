@@ -53,20 +53,15 @@ public final class NamedSubscription extends WaitingSubscription
     private final Supplier<Throwable> fault;
     /** Null until the position is known. */
     private volatile Subscription commands;
-    private boolean isFresh;
+    private boolean hasDeliveredNothing;
     private volatile boolean needsFirstCommand;
-    private boolean areAllAsked;
+    private boolean isReadingFromPeers;
     private long savedNs;
     private long workedNs;
 
     /**
-     * Opens a subscription.
-     *
-     * @param fromSequence the lowest sequence to start at; at least 1.
-     * @param reader       opens a plain subscription at a sequence.
-     * @param peersReader  the same for any member's log, if the reader reads only the local one; otherwise null.
-     * @param onClose      called when the subscription is closed.
-     * @param fault        the fault that has stopped the node; null while it runs.
+     * {@code fromSequence} is the lowest sequence to start at, and {@code reader} opens a plain subscription at a
+     * sequence. {@code onClose} is called when this subscription has closed.
      */
     public NamedSubscription(
         final ClientConnection connection,
@@ -90,7 +85,7 @@ public final class NamedSubscription extends WaitingSubscription
         position = new PositionSaver(core);
         connection.receiveWith(core, null);
         position.save(name, fromSequence);
-        connection.tendWith(this::tend);
+        connection.pollInBackgroundWith(this::pollInBackground);
     }
 
     /** Makes position 1 mean command 1, not the oldest retained one, so that its truncation is reported. */
@@ -110,28 +105,28 @@ public final class NamedSubscription extends WaitingSubscription
         {
             connection.refuseIfFailed();
             final long nowNs = System.nanoTime();
-            connection.attendUntil(nowNs);
+            connection.markPolledUntil(nowNs);
             if (position.isWaiting() || nowNs - workedNs >= WORK_INTERVAL_NS)
             {
                 work(nowNs);
                 explainRefusal();
             }
-            final boolean isOpened = commands == null;
-            if (isOpened)
+            final boolean isOpening = commands == null;
+            if (isOpening)
             {
                 // Only the next poll reads, so that a caller can look at nextSequence() first.
                 open();
             }
-            final int handed = isOpened ? 0 : read(limit);
-            if (handed == 0 && core.members().wasReplaced())
+            final int delivered = isOpening ? 0 : read(limit);
+            if (delivered == 0 && core.members().wasReplaced())
             {
                 throw RemoteSubscription.replaced();
             }
-            if (!isOpened && !position.isWaiting() && isSaveDue(nowNs))
+            if (!isOpening && !position.isWaiting() && isSaveDue(nowNs))
             {
                 save(nowNs);
             }
-            return handed;
+            return delivered;
         }
         finally
         {
@@ -140,7 +135,7 @@ public final class NamedSubscription extends WaitingSubscription
     }
 
     /** Looks up and saves the position between polls. A refusal stays for the next poll to report. */
-    private int tend()
+    private int pollInBackground()
     {
         if (!use.tryVisit())
         {
@@ -176,7 +171,7 @@ public final class NamedSubscription extends WaitingSubscription
         if (commands instanceof WaitingSubscription waiting)
         {
             final long waitNs = Math.min(maxNs, WAIT_SLICE_NS);
-            connection.attendUntil(System.nanoTime() + waitNs);
+            connection.markPolledUntil(System.nanoTime() + waitNs);
             waiting.await(waitNs);
         }
         else
@@ -239,12 +234,12 @@ public final class NamedSubscription extends WaitingSubscription
     {
         if (position.savedSequence() != 0)
         {
-            isFresh = position.savedSequence() == FIRST;
+            hasDeliveredNothing = position.savedSequence() == FIRST;
             commands = reader.apply(position.savedSequence());
         }
         else if (!position.isWaiting())
         {
-            // The name was removed concurrently, or another client took the last free one.
+            // The name was removed concurrently, or another client took the last free slot for a name.
             position.save(name, fromSequence);
         }
     }
@@ -253,14 +248,14 @@ public final class NamedSubscription extends WaitingSubscription
     {
         try
         {
-            final int handed = commands.poll(limit);
-            isFresh &= handed == 0;
-            return handed;
+            final int delivered = commands.poll(limit);
+            hasDeliveredNothing &= delivered == 0;
+            return delivered;
         }
         catch (final LogTruncatedException ex)
         {
-            isFresh &= !needsFirstCommand;
-            if (!isFresh && (peersReader == null || areAllAsked))
+            hasDeliveredNothing &= !needsFirstCommand;
+            if (!hasDeliveredNothing && (peersReader == null || isReadingFromPeers))
             {
                 throw ex;
             }
@@ -268,8 +263,8 @@ public final class NamedSubscription extends WaitingSubscription
             commands.close();
             // A name that has handled nothing yet starts at the first retained command. Otherwise ask the peers: this
             // member may have been restored from a peer's snapshot, while their logs still have the command.
-            commands = isFresh ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
-            areAllAsked = !isFresh;
+            commands = hasDeliveredNothing ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
+            isReadingFromPeers = !hasDeliveredNothing;
             return 0;
         }
     }

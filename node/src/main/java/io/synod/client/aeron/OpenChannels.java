@@ -31,13 +31,13 @@ final class OpenChannels
 
     /** Opens the request channels to all members, and the response channel. */
     @FunctionalInterface
-    interface Way
+    interface Opener
     {
         ClientChannels open(TransportDriver driver, MemberAddresses members);
     }
 
     private final TransportConfig config;
-    private final Way way;
+    private final Opener opener;
     private final PollingThreads threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
@@ -45,15 +45,15 @@ final class OpenChannels
     private final SharedLink[] namedLinks = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     private boolean areNamedWanted;
     private boolean areNamedOpen;
-    /** Both null while it is closed. */
+    /** The driver and the channels are null while this is closed. */
     private TransportDriver driver;
     private ClientChannels channels;
     private volatile int repliesStreamId;
 
-    OpenChannels(final TransportConfig config, final Way way, final PollingThreads threads)
+    OpenChannels(final TransportConfig config, final Opener opener, final PollingThreads threads)
     {
         this.config = config;
-        this.way = way;
+        this.opener = opener;
         this.threads = threads;
         for (int i = 0; i < links.length; i++)
         {
@@ -80,10 +80,10 @@ final class OpenChannels
 
     void open(final MemberAddresses members)
     {
-        Interrupts.runShielded(() -> openHere(members));
+        Interrupts.runShielded(() -> openUnshielded(members));
     }
 
-    private void openHere(final MemberAddresses members)
+    private void openUnshielded(final MemberAddresses members)
     {
         final TransportDriver launched = TransportDriver.launch(config, error ->
         {
@@ -92,7 +92,7 @@ final class OpenChannels
         sending.lock();
         try
         {
-            channels = way.open(launched, members);
+            channels = opener.open(launched, members);
             repliesStreamId = channels.repliesStreamId();
             members.forEach(member -> links[member.memberId()].use(
                 channels.link(member.memberId()), channels.promptLink(member.memberId())));
@@ -113,11 +113,11 @@ final class OpenChannels
     {
         if (isOpen())
         {
-            Interrupts.runShielded(this::closeHere);
+            Interrupts.runShielded(this::closeUnshielded);
         }
     }
 
-    private void closeHere()
+    private void closeUnshielded()
     {
         final ClientChannels openChannels = channels;
         final TransportDriver openDriver = driver;
@@ -167,10 +167,8 @@ final class OpenChannels
     }
 
     /**
-     * Does the work of the driver and the channels.
-     *
-     * @param members the members that the channels lead to.
-     * @throws AgentTerminationException if the driver has dropped this client.
+     * Does the work of the driver and of the channels to {@code members}. Throws {@link AgentTerminationException} if
+     * the driver has dropped this client.
      */
     int work(final MemberAddresses members)
     {

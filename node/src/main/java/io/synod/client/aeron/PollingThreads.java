@@ -13,7 +13,7 @@ import io.synod.transport.aeron.TransportDriver;
 /** Coordinates wake-ups between the threads that poll connections continuously and the media driver's thread. */
 public final class PollingThreads
 {
-    /** Nothing wakes a thread when a retry is due, so its naps are limited. */
+    /** The longest sleep. It is short, because nothing wakes a thread when a retry is due. */
     private static final long MAX_NAP_NS = 4_000_000L;
 
     private final Sleepers pollers;

@@ -41,7 +41,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     @FunctionalInterface
-    private interface Look
+    private interface Reading
     {
         long at(RemoteClient client, long argument);
     }
@@ -117,7 +117,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     {
         core.wantSession();
         isAppender = true;
-        return tended();
+        return withBackgroundPolling();
     }
 
     /** As {@link #asAppender}, but {@link #offer} behaves like {@link #submit}. */
@@ -126,7 +126,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         core.wantReplies();
         isAppender = true;
         offered = COMMAND_WITH_REPLY;
-        return tended();
+        return withBackgroundPolling();
     }
 
     /** Opens a producer's sessions as soon as there is a leader. Append only with {@link #offerAll}. */
@@ -138,13 +138,13 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     /** Keeps the connection and its session alive, however rarely the application polls. */
-    public RemoteClient tended()
+    public RemoteClient withBackgroundPolling()
     {
-        connection.tendWith(this::tend);
+        connection.pollInBackgroundWith(this::pollInBackground);
         return this;
     }
 
-    private int tend()
+    private int pollInBackground()
     {
         if (!use.tryVisit())
         {
@@ -163,12 +163,12 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     /** Reads state that the background poller may be changing. */
-    private long look(final Look look, final long argument)
+    private long read(final Reading read, final long argument)
     {
         final boolean isVisit = !use.isMine() && use.tryVisit();
         try
         {
-            return look.at(this, argument);
+            return read.at(this, argument);
         }
         finally
         {
@@ -182,13 +182,13 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length)
     {
-        return take(offered, buffer, offset, length, 0);
+        return add(offered, buffer, offset, length, 0);
     }
 
     /** As {@link #offer}, and the handler also gets the state machine's answer, once. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
-        return take(COMMAND_WITH_REPLY, buffer, offset, length, 0);
+        return add(COMMAND_WITH_REPLY, buffer, offset, length, 0);
     }
 
     /**
@@ -216,10 +216,10 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     public long ask(final DirectBuffer query, final int offset, final int length, final Consistency consistency)
     {
         return length > Math.min(connection.links().maxCommandLength(), ReplicatedStateMachine.Query.MAX_LENGTH) ?
-            TOO_LONG : take(QUERY, query, offset, length, consistency.leastSequence());
+            TOO_LONG : add(QUERY, query, offset, length, consistency.leastSequence());
     }
 
-    private long take(
+    private long add(
         final Request request,
         final DirectBuffer buffer,
         final int offset,
@@ -276,7 +276,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         final long nowNs = System.nanoTime();
         if (handler != deferred.acks)
         {
-            connection.attendUntil(nowNs);
+            connection.markPolledUntil(nowNs);
         }
         core.onTime(nowNs, handler, answerHandler);
         final int workCount = sent + connection.pollReplies() + core.work();
@@ -287,7 +287,9 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return workCount;
     }
 
-    /** Without this check the client would wait ten seconds for the stopped media driver, and then blame it. */
+    /**
+     * Throws if the node has stopped. Otherwise the client would wait ten seconds for its media driver, and blame that.
+     */
     private void refuseIfFaulted()
     {
         final Throwable cause = fault.get();
@@ -297,7 +299,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
     }
 
-    private int hear(final AckHandler handler, final AnswerHandler answerHandler)
+    private int receiveReplies(final AckHandler handler, final AnswerHandler answerHandler)
     {
         core.onTime(System.nanoTime(), handler, answerHandler);
         return connection.pollReplies();
@@ -344,7 +346,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return connection.waits().cause();
     }
 
-    /** Only for the polling thread, between polls. */
+    /** Only the polling thread may use the core, and only between polls. */
     public ClientCore core()
     {
         return core;
@@ -359,7 +361,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     @Override
     public long outcomeOf(final long requestId)
     {
-        return look((self, id) -> self.deferred.hasOutcome(id) ? PENDING : self.core.outcomeOf(id), requestId);
+        return read((self, id) -> self.deferred.hasOutcome(id) ? PENDING : self.core.outcomeOf(id), requestId);
     }
 
     @Override
@@ -371,24 +373,24 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     @Override
     public long obstacle()
     {
-        return use.isClosed() ? CLOSED : look((self, unused) -> self.core.obstacle(), 0);
+        return use.isClosed() ? CLOSED : read((self, unused) -> self.core.obstacle(), 0);
     }
 
     /** As {@link io.synod.Querier#obstacle}. */
     public long queryObstacle()
     {
-        return use.isClosed() ? CLOSED : look((self, unused) -> self.core.queries().obstacle(), 0);
+        return use.isClosed() ? CLOSED : read((self, unused) -> self.core.queries().obstacle(), 0);
     }
 
     public int waitingQueries()
     {
-        return (int)look((self, unused) -> self.core.queries().waiting() + self.deferred.answerCount(), 0);
+        return (int)read((self, unused) -> self.core.queries().waiting() + self.deferred.answerCount(), 0);
     }
 
     @Override
     public int inFlight()
     {
-        return (int)look((self, unused) -> self.core.inFlight() + self.deferred.outcomeCount(), 0);
+        return (int)read((self, unused) -> self.core.inFlight() + self.deferred.outcomeCount(), 0);
     }
 
     @Override
@@ -443,7 +445,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
                 preparedNs = System.nanoTime();
                 core.closeSession();
             }
-            hear(NO_COMMANDS, NO_QUERIES);
+            receiveReplies(NO_COMMANDS, NO_QUERIES);
             return !core.isConnected() || System.nanoTime() - preparedNs >= 2 * times.retryIntervalNs();
         }
         finally
@@ -480,7 +482,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
             System.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
         long askedNs = Long.MIN_VALUE / 2;
         // The session may be closed already.
-        hear(NO_COMMANDS, NO_QUERIES);
+        receiveReplies(NO_COMMANDS, NO_QUERIES);
         while (core.isConnected() && System.nanoTime() - deadlineNs < 0)
         {
             if (System.nanoTime() - askedNs >= times.connectIntervalNs())
@@ -488,7 +490,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
                 askedNs = System.nanoTime();
                 core.closeSession();
             }
-            final int workCount = connection.workWhileClosing() + hear(NO_COMMANDS, NO_QUERIES);
+            final int workCount = connection.workWhileClosing() + receiveReplies(NO_COMMANDS, NO_QUERIES);
             // Do no further work when the session is closed: that would open another one.
             if (core.isConnected() && workCount + core.work() == 0)
             {

@@ -8,7 +8,7 @@ import io.synod.Consistency;
 import io.synod.Querier;
 import io.synod.client.ClientCore;
 
-/** A connection that is used for queries alone. */
+/** Implements {@link Querier} with a connection that is used only for queries. */
 public record RemoteQuerier(RemoteClient client) implements Querier
 {
     @Override

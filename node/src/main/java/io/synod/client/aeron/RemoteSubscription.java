@@ -26,7 +26,7 @@ import io.synod.transport.aeron.Sleeper;
  */
 public final class RemoteSubscription extends WaitingSubscription
 {
-    /** Nothing wakes a thread for the transport's timers, so it naps. Naps double from this length while idle. */
+    /** Nothing wakes a thread for the transport's timers, so it sleeps in short naps, which double while it is idle. */
     private static final long FIRST_NAP_NS = 1_000_000L;
     private static final long IDLE_NAP_NS = 64_000_000L;
     /** The longest nap while connecting, and if datagrams do not wake the thread. */
@@ -43,21 +43,16 @@ public final class RemoteSubscription extends WaitingSubscription
     private final SubscriberCore core;
     private final Consumer<Handle> onClose;
     private long napNs = FIRST_NAP_NS;
-    private boolean wasTended;
+    private boolean wasPolledInBackground;
 
     // Only for named logs.
 
     private long steppedNs;
-    /** Whether the last step has left something for a poll to report. */
+    /** Whether the last iteration has left a command or a failure for a poll to report. */
     private volatile boolean hasNews;
     private volatile boolean isServed;
 
-    /**
-     * Opens a subscription.
-     *
-     * @param fromSequence first command to read, at least 1.
-     * @param onClose      called when it is closed.
-     */
+    /** {@code fromSequence} is at least 1, and {@code onClose} is called when the subscription has closed. */
     public RemoteSubscription(
         final ClientConnection connection,
         final ClientTimes times,
@@ -72,7 +67,7 @@ public final class RemoteSubscription extends WaitingSubscription
             memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
         connection.subscribe(core);
-        connection.tendWith(this::tend);
+        connection.pollInBackgroundWith(this::pollInBackground);
     }
 
     @Override
@@ -87,27 +82,27 @@ public final class RemoteSubscription extends WaitingSubscription
             connection.refuseIfFailed();
             final long before = core.nextSequence();
             final long nowNs = System.nanoTime();
-            connection.attendUntil(nowNs);
+            connection.markPolledUntil(nowNs);
             step(nowNs, limit);
-            if (wasTended)
+            if (wasPolledInBackground)
             {
-                wasTended = false;
+                wasPolledInBackground = false;
                 refill();
             }
-            final int handed = (int)(core.nextSequence() - before);
-            if (handed > 0)
+            final int delivered = (int)(core.nextSequence() - before);
+            if (delivered > 0)
             {
                 napNs = FIRST_NAP_NS;
             }
-            if (handed == 0 && core.isTruncated())
+            if (delivered == 0 && core.isTruncated())
             {
                 throw new LogTruncatedException(core.nextSequence(), core.firstSequence());
             }
-            if (handed == 0 && core.isReplaced())
+            if (delivered == 0 && core.isReplaced())
             {
                 throw replaced();
             }
-            return handed;
+            return delivered;
         }
         finally
         {
@@ -115,7 +110,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
     }
 
-    /** A subscription needs no leader, only a member that serves it. */
+    /** Why the subscription cannot read, or 0. It needs no leader, only a member that serves it. */
     private long obstacle()
     {
         final Members members = core.members();
@@ -127,10 +122,10 @@ public final class RemoteSubscription extends WaitingSubscription
         return connection.sharesCommands() ? stepShared(nowNs, limit) : stepAlone(nowNs, limit);
     }
 
-    /** Costs little without new frames, because one thread may poll hundreds of subscriptions. */
+    /** Polls a subscription on the shared stream. It is cheap without new frames, as a thread may poll hundreds. */
     private int stepShared(final long nowNs, final int limit)
     {
-        connection.help(nowNs);
+        connection.workIfOverdue(nowNs);
         if (isServed && !hasNews && nowNs - steppedNs < IDLE_STEP_NS && !connection.hasNewCommands())
         {
             return 0;
@@ -158,7 +153,7 @@ public final class RemoteSubscription extends WaitingSubscription
     {
         core.onTime(nowNs, limit);
         final int received = connection.work() + connection.pollReplies();
-        // An idle thread is woken for every heartbeat, which needs no second step.
+        // An idle thread is woken for every heartbeat, which needs no second iteration.
         final boolean isHeartbeat = napNs == IDLE_NAP_NS && received <= HEARTBEAT_WORK;
         final int workCount = (isHeartbeat ? 0 : received) + connection.pollCommands() + core.work();
         watchWait(nowNs);
@@ -183,7 +178,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
     }
 
-    private int tend()
+    private int pollInBackground()
     {
         if (!use.tryVisit())
         {
@@ -191,7 +186,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
         try
         {
-            wasTended = !connection.sharesCommands();
+            wasPolledInBackground = !connection.sharesCommands();
             return step(System.nanoTime(), 0);
         }
         finally
@@ -220,7 +215,7 @@ public final class RemoteSubscription extends WaitingSubscription
             return 0;
         }
         final long waitNs = isServed ? IDLE_NAP_NS : SHORT_NAP_NS / 2;
-        connection.attendUntil(nowNs + waitNs);
+        connection.markPolledUntil(nowNs + waitNs);
         return waitNs;
     }
 
@@ -268,7 +263,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
         try
         {
-            connection.attendUntil(nowNs);
+            connection.markPolledUntil(nowNs);
             final int workCount = step(nowNs, 0);
             final boolean hasEnded = core.isTruncated() || core.isReplaced() || connection.hasFailed();
             return connection.hasBlockedCommands() || hasEnded ? -1 :
@@ -288,7 +283,7 @@ public final class RemoteSubscription extends WaitingSubscription
             YieldingIdleStrategy.INSTANCE.idle();
         }
         final long sleepNs = Math.min(napNs, leftNs);
-        connection.attendUntil(nowNs + sleepNs);
+        connection.markPolledUntil(nowNs + sleepNs);
         sleeper.sleep(sleepNs);
         napNs = Math.min(2 * napNs, core.isServed() && connection.isWokenByDatagrams() ? IDLE_NAP_NS : SHORT_NAP_NS);
     }

@@ -21,10 +21,10 @@ import io.synod.transport.client.RequestEncoder;
  * One process's channels to all members: an Aeron client, possibly with its media driver, a request stream to each
  * member, and one response stream. Many connections share them, and they are open while there are connections.
  * <p>
- * Whichever connection is polled does the shared work, and puts responses into the other connections' inboxes. A
- * connection that finds another one doing that work does not wait. No application code runs during it, so a blocking
- * handler delays only its own connection. The {@link BackgroundPoller} polls the connections that their application
- * neglects.
+ * Whichever connection is polled does the <i>shared work</i>: it runs the transport, and puts responses into the other
+ * connections' inboxes. A connection that finds another one doing that work does not wait. No application code runs
+ * during it, so a blocking handler delays only its own connection. The {@link BackgroundPoller} polls the connections
+ * that their application neglects.
  * <p>
  * If a thread pauses for too long, the media driver drops the Aeron client. Everything is then reopened, and each
  * connection gets a new id, because the members associate the old ids with the old channels.
@@ -50,13 +50,7 @@ public final class SharedChannels
     /** How many times the channels were opened. Written last, to publish the new channels to the connections. */
     private volatile long openings;
 
-    /**
-     * Creates the channels without opening them.
-     *
-     * @param config       the configuration of the transport and its media driver.
-     * @param responseHost this machine's name or address, reachable from the members.
-     * @param threads      the threads that poll the connections.
-     */
+    /** Creates the channels without opening them. The members must be able to reach {@code responseHost}. */
     public SharedChannels(
         final TransportConfig config,
         final MemberAddresses members,
@@ -65,7 +59,7 @@ public final class SharedChannels
         final PollingThreads threads)
     {
         this(config, members, identity, threads,
-            (driver, present) -> new ClientChannels(driver, config, present, responseHost));
+            (driver, addresses) -> new ClientChannels(driver, config, addresses, responseHost));
     }
 
     private SharedChannels(
@@ -73,22 +67,19 @@ public final class SharedChannels
         final MemberAddresses members,
         final ClientIdentity identity,
         final PollingThreads threads,
-        final OpenChannels.Way way)
+        final OpenChannels.Opener opener)
     {
         this.config = config;
         this.identity = identity;
         directory = new MemberDirectory(members);
         pollers = threads.pollers();
-        channels = new OpenChannels(config, way, threads);
+        channels = new OpenChannels(config, opener, threads);
         connections = new Demultiplexer(channels);
     }
 
     /**
      * Creates the channels of an embedded node. They use the node's media driver, and shared memory to the local
-     * member.
-     *
-     * @param own     where the local member listens.
-     * @param threads the threads that poll the connections.
+     * member, which listens at {@code own}.
      */
     public static SharedChannels ofNode(
         final TransportDriver driver,
@@ -99,9 +90,9 @@ public final class SharedChannels
         final PollingThreads threads)
     {
         final TransportConfig config = transport.withSharedDriver(driver.directory());
-        return new SharedChannels(config, members, identity, threads, (client, present) -> own.isApart() ?
-            new ClientChannels(client, config, present, own) :
-            new ClientChannels(client, config, present, own.host(), own.advertised().memberId()));
+        return new SharedChannels(config, members, identity, threads, (client, addresses) -> own.isApart() ?
+            new ClientChannels(client, config, addresses, own) :
+            new ClientChannels(client, config, addresses, own.host(), own.advertised().memberId()));
     }
 
     /** Probes the members to explain a wait during which none of them responds. */
@@ -116,21 +107,13 @@ public final class SharedChannels
         nodeSearch = search;
     }
 
-    /**
-     * Adds a connection. The first one opens the channels.
-     *
-     * @return a connection that connects as it is polled.
-     */
+    /** Adds a connection to the main log, which connects as it is polled. The first connection opens the channels. */
     public ClientConnection newConnection()
     {
         return newConnection(null);
     }
 
-    /**
-     * As {@link #newConnection()}.
-     *
-     * @param route the route of a named log; null for log 0.
-     */
+    /** As {@link #newConnection()}, for the named log with this route, unless the route is null. */
     public ClientConnection newConnection(final LogRoute route)
     {
         working.lock();
@@ -332,7 +315,7 @@ public final class SharedChannels
         }
     }
 
-    /** The last connection closes the channels. */
+    /** Removes a connection, and closes the channels if it was the last one. */
     void remove(final ClientConnection connection)
     {
         backgroundPoller.remove(connection);

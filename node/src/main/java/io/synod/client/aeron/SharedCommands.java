@@ -29,7 +29,7 @@ final class SharedCommands
     private static final int MAX_POLLS = 16;
 
     private final LongFunction<ClientConnection> connections;
-    private final ControlledFrameHandler taker = this::onFrame;
+    private final ControlledFrameHandler handler = this::onFrame;
     /** Null until the first subscription, and while the channels are closed. */
     private CommandsStream stream;
     private int subscriptions;
@@ -69,7 +69,7 @@ final class SharedCommands
         int received = 0;
         for (int i = 0; stream != null && i < MAX_POLLS; i++)
         {
-            final int count = stream.poll(taker, fragmentLimit);
+            final int count = stream.poll(handler, fragmentLimit);
             if (count == 0)
             {
                 break;

@@ -14,7 +14,7 @@ import io.synod.transport.client.RequestOrder;
  */
 final class SharedLink implements LinkSink
 {
-    /** A few microseconds of spinning. Other threads hold the lock for less, unless they are descheduled. */
+    /** Attempts to take the lock: a few microseconds. Other threads hold it for less, unless they are descheduled. */
     private static final int ATTEMPTS = 64;
 
     private final ReentrantLock sending;
@@ -26,12 +26,7 @@ final class SharedLink implements LinkSink
     private volatile int maxWholeLength;
     private volatile String responseChannel;
 
-    /**
-     * Creates a link without streams.
-     *
-     * @param sending held while a request is written, and while streams are opened or closed.
-     * @param threads woken to transmit the requests.
-     */
+    /** {@code sending} is held while a request is written, and while streams are opened or closed. */
     SharedLink(final ReentrantLock sending, final PollingThreads threads)
     {
         this.threads = threads;
@@ -77,7 +72,7 @@ final class SharedLink implements LinkSink
         return isOffered;
     }
 
-    /** Covers only the stream for commands. */
+    /** Checks only the stream for commands. */
     @Override
     public boolean isDelivered()
     {

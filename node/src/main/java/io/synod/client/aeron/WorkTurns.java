@@ -2,15 +2,15 @@
 package io.synod.client.aeron;
 
 /**
- * Limits how often connections to named logs do the shared work. A thread that polls many of them in turn then does it
- * once per round, and their requests share datagrams. Thread-safe.
+ * Limits how often connections to named logs do the shared work, which is to run the {@link SharedChannels}. A thread
+ * that polls many of them in turn then does it once per round, and their requests share datagrams. Thread-safe.
  */
 final class WorkTurns
 {
-    /** Longer than a thread takes to poll hundreds of idle subscriptions. */
+    /** The interval for subscriptions: longer than a thread takes to poll hundreds of idle ones. */
     private static final long SUBSCRIBER_INTERVAL_NS = 30_000L;
 
-    /** Longer than a thread takes to poll dozens of busy appenders. */
+    /** The interval for other connections: longer than a thread takes to poll dozens of busy appenders. */
     private static final long TURN_NS = 200_000L;
 
     /** When a subscription to a named log last did the shared work. */

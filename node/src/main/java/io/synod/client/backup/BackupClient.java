@@ -48,7 +48,7 @@ public final class BackupClient implements AutoCloseable
         connection.receiveWith(core, new Parts());
     }
 
-    /** Keeps members from recording the following copies as their last backup. See {@link #confirm}. */
+    /** Makes members wait for {@link #confirm} before they record a copy as their last backup. */
     public BackupClient provisional()
     {
         backupId |= RequestInbox.PROVISIONAL_BACKUPS;
@@ -56,8 +56,8 @@ public final class BackupClient implements AutoCloseable
     }
 
     /**
-     * Has a member record that a whole backup was written. A member of release 0.1.0 or earlier starts a copy instead,
-     * which {@link #close} ends; it has already recorded the provisional copy.
+     * Asks a member to record that a complete backup was written. A member of release 0.1.0 or earlier starts a copy
+     * instead, which {@link #close} ends; it has already recorded the provisional copy.
      *
      * @return false if the member has not responded.
      */

@@ -13,23 +13,23 @@ import io.synod.client.aeron.WaitCause;
 import io.synod.support.Causes;
 
 /**
- * The future of a command's sequence or answer. It completes in two stages. The polling thread wakes waiting threads
- * immediately, and another thread then runs the callbacks. So a callback never delays polling, and may wait for another
- * command.
+ * The future of a command's sequence or answer. It completes in two stages, and is <i>settled</i> after the first. The
+ * polling thread wakes waiting threads immediately, and another thread then runs the callbacks. So a callback never
+ * delays polling, and may wait for another command.
  *
  * @param <T> the type of the result.
  */
 final class AppendFuture<T> extends ExplainedFuture<T>
 {
-    /** Only for waiting threads; it has no callbacks. The first outcome wins, even one set by the application. */
+    /**
+     * The future that threads wait on; it has no callbacks. The first outcome wins, even one set by the application.
+     */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private final Semaphore permits;
 
     /**
-     * Creates the future of a command that holds a permit.
-     *
-     * @param permits      gets the permit back when the callbacks start, which also bounds the pending callbacks.
-     * @param waitCause explains timeouts.
+     * {@code permits} gets the request's permit back when the callbacks start, which also bounds the pending callbacks.
+     * {@code waitCause} explains timeouts.
      */
     AppendFuture(final Semaphore permits, final Supplier<WaitCause> waitCause)
     {

@@ -13,19 +13,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs the callbacks of futures on one daemon thread, in the order in which the futures were settled. If a callback
- * takes longer than {@link #PATIENCE_MS}, another thread continues with the next ones, up to {@link #MAX_THREADS}
- * threads. Only {@link #awaitAll} waits for callbacks.
+ * Runs the callbacks of futures on one daemon thread, in the order in which the futures got their results. If a
+ * callback takes longer than {@link #SLOW_CALLBACK_MS}, another thread continues with the next ones, up to {@link
+ * #MAX_THREADS} threads. Only {@link #awaitAll} waits for callbacks.
  */
 final class CallbackThreads implements Callbacks
 {
     private static final int MAX_THREADS = 64;
 
     /** Much longer than scheduling delays on a busy machine, which must not reorder callbacks. */
-    private static final long PATIENCE_MS = 100;
+    private static final long SLOW_CALLBACK_MS = 100;
 
     /** An idle thread exits after this time. */
-    private static final long KEEP_NS = 1_000_000_000L;
+    private static final long IDLE_TIMEOUT_NS = 1_000_000_000L;
 
     private final Executor timer;
     private final Queue<AppendFuture<?>> settled = new ConcurrentLinkedQueue<>();
@@ -39,12 +39,12 @@ final class CallbackThreads implements Callbacks
 
     CallbackThreads()
     {
-        this(PATIENCE_MS);
+        this(SLOW_CALLBACK_MS);
     }
 
-    CallbackThreads(final long patienceMs)
+    CallbackThreads(final long slowCallbackMs)
     {
-        timer = CompletableFuture.delayedExecutor(patienceMs, TimeUnit.MILLISECONDS, Runnable::run);
+        timer = CompletableFuture.delayedExecutor(slowCallbackMs, TimeUnit.MILLISECONDS, Runnable::run);
     }
 
     @Override
@@ -212,7 +212,7 @@ final class CallbackThreads implements Callbacks
             isIdle = true;
             if (settled.isEmpty())
             {
-                LockSupport.parkNanos(this, KEEP_NS);
+                LockSupport.parkNanos(this, IDLE_TIMEOUT_NS);
             }
             isIdle = false;
             return !settled.isEmpty();

@@ -3,10 +3,10 @@ package io.synod.client.futures;
 
 import java.util.function.BooleanSupplier;
 
-/** Runs the callbacks of futures, in the order in which the futures were settled. Any thread may call these methods. */
+/** Runs the callbacks of futures, in the order in which the futures got their results. Thread-safe. */
 interface Callbacks
 {
-    /** Adds a settled future. Its callbacks run after the next {@link #wake}. */
+    /** Adds a future that has its result. Its callbacks run after the next {@link #wake}. */
     void add(AppendFuture<?> future);
 
     /** Lets a thread run the callbacks of the added futures. */
@@ -15,11 +15,7 @@ interface Callbacks
     /** Whether the caller is a callback, or a thread that runs callbacks. It must then not wait for other callbacks. */
     boolean isInside();
 
-    /**
-     * Polls and runs callbacks to free capacity, if that is this thread's job.
-     *
-     * @param hasCapacity whether enough capacity is free.
-     */
+    /** Polls and runs callbacks until the request queue has capacity, if that is this thread's job. */
     default void freeCapacity(final BooleanSupplier hasCapacity)
     {
         // By default, other threads poll and run the callbacks.

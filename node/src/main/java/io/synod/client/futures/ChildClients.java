@@ -15,19 +15,21 @@ import org.agrona.collections.ArrayListUtil;
 import io.synod.client.aeron.RemoteClient;
 
 /**
- * The future clients of named logs and producers ("children"), polled by the thread of log 0's client (the "parent").
- * The parent's connection does the transport's work for all of them, and learns of new nodes.
+ * The {@link FutureClient}s of named logs and producers ("children"), polled by the thread of the main log's client
+ * (the "parent"). The parent's connection does the transport's work for all of them, and learns of new nodes.
  * <p>
  * A child with requests in flight is polled in every iteration, and an idle one at intervals. A child that stays idle
  * closes its connection and its session, and costs nothing until its next request.
  */
 final class ChildClients
 {
-    /** Often enough for keep-alives. */
+    /** How often idle children are polled, which is enough for keep-alives. */
     private static final long IDLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Runnable wakeParent;
-    /** The arriving and present children. No other child is referenced here, so a dropped log leaks nothing. */
+    /**
+     * The children that are polled, or are about to be. No other child is referenced, so a dropped log leaks nothing.
+     */
     private final Set<Child> listed = ConcurrentHashMap.newKeySet();
     private final Queue<Child> arriving = new ConcurrentLinkedQueue<>();
     private volatile boolean isEnded;
@@ -46,11 +48,7 @@ final class ChildClients
         this.wakeParent = wakeParent;
     }
 
-    /**
-     * Polls a client from its first request on.
-     *
-     * @param lingerNs how long it keeps its connection without a request.
-     */
+    /** Polls a client from its first request on. Its connection closes after {@code lingerNs} without a request. */
     Polled add(final FutureClient client, final long lingerNs)
     {
         return new Child(client, lingerNs);
@@ -112,9 +110,8 @@ final class ChildClients
     }
 
     /**
-     * Rejects the requests of all children from now on. Any thread may call this.
-     *
-     * @param reason the fault that stopped the parent; null if it was closed.
+     * Rejects the requests of all children from now on. {@code reason} is the fault that stopped the parent, or null if
+     * it was closed. Any thread may call this.
      */
     void end(final Throwable reason)
     {
@@ -192,7 +189,7 @@ final class ChildClients
             return fault != null;
         }
 
-        /** Fails the child's requests, and ends its session at the next sweep. */
+        /** Fails the child's requests, and ends its session when idle children are next polled. */
         @Override
         public void close()
         {

@@ -11,7 +11,9 @@ import io.synod.runtime.FaultStop;
 import io.synod.support.Daemon;
 import io.synod.transport.aeron.NapIdleStrategy;
 
-/** Runs an agent on a dedicated thread. There is one thread at a time; the next is started after a fault. */
+/**
+ * Polls a {@link FutureClient} on a dedicated thread. There is one thread at a time; the next is started after a fault.
+ */
 final class DedicatedThread
 {
     /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */

@@ -21,7 +21,8 @@ import io.synod.transport.client.StartFound;
 
 /**
  * The connection that a log's commands, queries and administrative calls share, until a fault ends it. Any thread may
- * add requests, and one thread polls. The client of log 0 also polls those of named logs and producers, its children.
+ * add requests, and one thread polls. The client of the main log also polls those of named logs and producers, its
+ * children.
  */
 public final class FutureClient implements Agent, AutoCloseable
 {
@@ -33,7 +34,7 @@ public final class FutureClient implements Agent, AutoCloseable
     private final RequestQueue commands;
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
-    /** Empty unless this is the client of log 0. */
+    /** Empty unless this is the client of the main log. */
     final ChildClients children = new ChildClients(this::wake);
     private final Polled polled;
     /** Null before the start, and while this is an idle child. */
@@ -41,12 +42,7 @@ public final class FutureClient implements Agent, AutoCloseable
     /** Whether there is nothing to do, so that the thread may sleep for a while. */
     private volatile boolean isResting;
 
-    /**
-     * Starts polling.
-     *
-     * @param start     makes a thread poll this client.
-     * @param callbacks runs the callbacks of the futures.
-     */
+    /** Starts polling. {@code start} makes a thread poll this client. */
     FutureClient(
         final Supplier<RemoteClient> clients,
         final Function<FutureClient, Polled> start,
@@ -168,7 +164,7 @@ public final class FutureClient implements Agent, AutoCloseable
     @Override
     public int doWork()
     {
-        // Before the poll, which transmits them.
+        // Requests are offered before the poll, which transmits them.
         final int sent = commands.send(client.obstacle()) + queries.send(client.queryObstacle()) + children.work();
         client.onCommandsWaiting(!commands.isResting());
         final int workCount = sent + client.poll(commands, queries) + adminCalls.work(client);

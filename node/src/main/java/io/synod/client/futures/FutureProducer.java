@@ -19,8 +19,8 @@ import io.synod.failure.Reason;
 import io.synod.protocol.ProducerDescriptor;
 
 /**
- * Implements {@link LogProducer}. It is polled as one of the {@link ChildClients} of log 0. While it is idle, it has no
- * connection and no session.
+ * Implements {@link LogProducer}. It is polled as one of the {@link ChildClients} of the main log. While it is idle, it
+ * has no connection and no session.
  */
 public final class FutureProducer implements LogProducer
 {

@@ -39,11 +39,7 @@ public final class LogFutures implements AutoCloseable
         this(clients, refuseIfClosed, new CallbackThreads(), new DedicatedThread(idleStrategies)::start);
     }
 
-    /**
-     * Starts no thread: all work runs on an event loop.
-     *
-     * @param loop stays open when this is closed.
-     */
+    /** Starts no thread: all work runs on an event loop, which stays open when this is closed. */
     public LogFutures(final Supplier<RemoteClient> clients, final LoopPolling loop, final Runnable refuseIfClosed)
     {
         this(clients, refuseIfClosed, loop, client -> loop.start(client, client::isResting, client::onError));

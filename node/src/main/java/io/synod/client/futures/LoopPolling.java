@@ -21,8 +21,8 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
  * Polls appenders on a thread that also has other work, such as a server's event loop, and runs the callbacks of their
- * futures there, so that nothing is handed between threads. It polls when it is woken, and every few milliseconds for
- * deadlines. It works in short tasks, so that the loop can do its other work in between.
+ * futures there, which avoids thread handoffs. It polls when it is woken, and every few milliseconds for deadlines. It
+ * works in short tasks ("steps"), so that the loop can do its other work in between.
  */
 public final class LoopPolling implements Callbacks, AutoCloseable
 {
@@ -31,11 +31,11 @@ public final class LoopPolling implements Callbacks, AutoCloseable
      * Extra polls after work, because the next response often arrives sooner than a wake-up would take. More would take
      * CPU time from the writers.
      */
-    private static final int MORE_TURNS = 4;
+    private static final int EXTRA_STEPS = 4;
     private static final int MAX_CALLBACKS = 256;
     /** The pause between two checks for free capacity. */
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
-    /** The loop may be in a callback. */
+    /** How long closing waits for the loop, which may be running a slow callback. */
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final ScheduledExecutorService loop;
@@ -50,13 +50,9 @@ public final class LoopPolling implements Callbacks, AutoCloseable
     /** True while an agent or a callback runs on the loop. */
     private boolean isWorking;
     /** The remaining steps that run without a wake-up. */
-    private int turns;
+    private int stepsLeft;
 
-    /**
-     * Polls nothing yet.
-     *
-     * @param loop a single-threaded executor.
-     */
+    /** {@code loop} must be a single-threaded executor. */
     public LoopPolling(final ScheduledExecutorService loop)
     {
         this.loop = loop;
@@ -89,13 +85,13 @@ public final class LoopPolling implements Callbacks, AutoCloseable
             isDue.set(false);
             thread = Thread.currentThread();
             final int workCount = work();
-            turns = workCount > 0 ? MORE_TURNS : areResting() ? 0 : Math.max(0, turns - 1);
-            if (workCount == 0 && turns > 0)
+            stepsLeft = workCount > 0 ? EXTRA_STEPS : areResting() ? 0 : Math.max(0, stepsLeft - 1);
+            if (workCount == 0 && stepsLeft > 0)
             {
                 // The thread that produces the next response may be waiting for this core.
                 YieldingIdleStrategy.INSTANCE.idle();
             }
-            if (turns > 0)
+            if (stepsLeft > 0)
             {
                 wake();
             }
@@ -103,7 +99,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         catch (final OutOfMemoryError ex)
         {
             // If rethrown, it would cancel the timer, and polling would stop.
-            turns = 0;
+            stepsLeft = 0;
         }
     }
 

@@ -31,8 +31,8 @@ import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 
 /**
- * Holds the commands, or the queries, of all threads from the call until their futures complete. At most
- * {@link #MAX_WAITING} may wait for their outcome or their callbacks; beyond that, the caller blocks.
+ * Stores the commands, or the queries, of all threads from the call until their futures complete. At most {@link
+ * #MAX_WAITING} may wait for their outcome or their callbacks; beyond that, the caller blocks.
  */
 public final class RequestQueue implements AckHandler, AnswerHandler
 {
@@ -146,11 +146,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         permits.overdraw();
     }
 
-    /**
-     * Rejects unsent and future requests.
-     *
-     * @param reason the fault that caused this, or null. Only the first fault is kept.
-     */
+    /** Rejects unsent and future requests. {@code reason} is the fault that caused this, or null; the first is kept. */
     void close(final Throwable reason)
     {
         if (fault == null)
@@ -203,7 +199,9 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /** Retries if the heap is exhausted, because the threads of a stopped node soon release their memory. */
+    /**
+     * Fails a request. Retries if the heap is exhausted, because a stopped node's threads soon release their memory.
+     */
     private void fail(final Request<?> request, final RuntimeException reason)
     {
         for (int i = 0; i < MAX_TRIES && !trySettle(request, reason); i++)
@@ -283,11 +281,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /**
-     * Sends what was added.
-     *
-     * @param obstacle why nothing can be sent: a code of {@link Appender}, or 0.
-     */
+    /** Sends the added requests. {@code obstacle} is why nothing can be sent: a code of {@link Appender}, or 0. */
     int send(final long obstacle)
     {
         if (obstacle == Appender.SESSION_LIMIT || obstacle == Appender.CONNECTION_LIMIT)

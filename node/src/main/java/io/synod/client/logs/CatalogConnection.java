@@ -22,7 +22,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
 
-/** Connects a client or node to the catalog, which is on every node. */
+/** Connects a client or node to the catalog: the log that lists the named logs, with a replica on every node. */
 final class CatalogConnection implements CatalogLink
 {
     private final LogConnector connector;
@@ -82,7 +82,9 @@ final class CatalogConnection implements CatalogLink
         return log;
     }
 
-    /** Updates the route from the statuses of log 0, which are requested while the catalog has no known leader. */
+    /**
+     * Updates the route from the statuses of the main log, which are requested while the catalog has no known leader.
+     */
     private synchronized void onStatuses(final Map<Integer, MemberStatus> statuses)
     {
         final MemberStatus newest =

@@ -28,7 +28,7 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
-/** The named logs as one client or node uses them. */
+/** Implements {@link NamedLogs} for one client or node, and caches the logs that it has opened. */
 public final class ClusterLogs implements NamedLogs
 {
     private static final long LOOKUP_TIMEOUT_S = 30;
@@ -37,13 +37,11 @@ public final class ClusterLogs implements NamedLogs
     private final LogConnector connector;
     private final CatalogClient catalog;
     private final Function<NamedLogAccess, OrderedLog> views;
-    private final Map<String, Known> known = new ConcurrentHashMap<>();
+    private final Map<String, CachedLog> cache = new ConcurrentHashMap<>();
 
     /**
-     * Does not connect yet.
-     *
-     * @param nodes the set of configured members.
-     * @param views creates the object that the application gets for a log.
+     * Does not connect yet. {@code nodes} is the set of configured members, and {@code views} creates the object that
+     * the application gets for a log.
      */
     public ClusterLogs(final LogConnector connector, final long nodes, final Function<NamedLogAccess, OrderedLog> views)
     {
@@ -78,7 +76,7 @@ public final class ClusterLogs implements NamedLogs
         return open(tracker.route, entry.options());
     }
 
-    /** Opens the log at the end of a route. Its options decide how subscriptions read it. */
+    /** Opens the log that a route leads to. Its options decide how subscriptions read it. */
     public OrderedLog open(final LogRoute route, final LogOptions options)
     {
         return views.apply(connector.open(route, options, LogConnector.LINGER_NS));
@@ -128,7 +126,7 @@ public final class ClusterLogs implements NamedLogs
 
     private OrderedLog cached(final String name)
     {
-        final Known log = name == null ? null : known.get(name);
+        final CachedLog log = name == null ? null : cache.get(name);
         if (log == null)
         {
             LogNames.check(name);
@@ -139,8 +137,8 @@ public final class ClusterLogs implements NamedLogs
     private OrderedLog open(final CatalogEntry entry)
     {
         // A failed route in the map belongs to a replaced cluster, because dropped logs are removed.
-        return known.compute(entry.name(), (name, old) ->
-            old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new Known(entry) : old).log;
+        return cache.compute(entry.name(), (name, old) ->
+            old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new CachedLog(entry) : old).log;
     }
 
     @Override
@@ -176,7 +174,7 @@ public final class ClusterLogs implements NamedLogs
     @Override
     public CompletableFuture<LogInfo> recover(final String name, final int survivor)
     {
-        final Known before = name == null ? null : known.get(name);
+        final CachedLog before = name == null ? null : cache.get(name);
         return catalog.recoveries().recover(name, survivor).thenApply(entry ->
         {
             if (before != null)
@@ -197,7 +195,7 @@ public final class ClusterLogs implements NamedLogs
     @Override
     public CompletableFuture<Optional<LogInfo>> find(final String name)
     {
-        final Known before = name == null ? null : known.get(name);
+        final CachedLog before = name == null ? null : cache.get(name);
         return catalog.find(name).thenApply(found ->
         {
             if (found.isEmpty() && before != null)
@@ -235,16 +233,16 @@ public final class ClusterLogs implements NamedLogs
     /** Ids grow, so a log of this name with a lower id has been dropped. */
     private void forgetBefore(final String name, final int id)
     {
-        known.computeIfPresent(name, (key, log) -> log.forgetIfBefore(id) ? null : log);
+        cache.computeIfPresent(name, (key, log) -> log.forgetIfBefore(id) ? null : log);
     }
 
-    private final class Known
+    private final class CachedLog
     {
         private final LogRoute route;
         private final OrderedLog log;
         private final long catalogFormation = connection.formation();
 
-        Known(final CatalogEntry entry)
+        CachedLog(final CatalogEntry entry)
         {
             route = new RouteTracker(catalog, entry, gone -> forgetBefore(gone.name(), gone.id() + 1)).route;
             log = open(route, entry.options());
@@ -265,7 +263,7 @@ public final class ClusterLogs implements NamedLogs
         }
     }
 
-    /** Loaded by the first creation, because seeding takes time. */
+    /** Initialized only when the first log is created, because seeding takes time. */
     private static final class Tokens
     {
         static final SecureRandom RANDOM = new SecureRandom();

@@ -48,10 +48,10 @@ final class FromTime extends DelegatingSubscription
         {
             final int before = dropped;
             final int read = commands.poll(limit, left);
-            final int handed = read - (dropped - before);
-            if (read == 0 || handed > 0 || left.isNegative())
+            final int delivered = read - (dropped - before);
+            if (read == 0 || delivered > 0 || left.isNegative())
             {
-                return handed;
+                return delivered;
             }
             left = timeout.minusNanos(System.nanoTime() - startNs);
         }

@@ -28,8 +28,8 @@ final class KindReaders
     }
 
     /**
-     * {@code kind} is null for a log without a state machine. If the kind is not on the class path, the handler is
-     * returned unchanged.
+     * Wraps a handler in the reader of the log's machine kind, which is null for a log without a state machine. If the
+     * kind is not on the class path, the handler is returned unchanged.
      */
     static CommandHandler of(final String kind, final OrderedLog log, final CommandHandler handler)
     {
@@ -44,7 +44,7 @@ final class KindReaders
         return found == null ? handler : found.reader(log, handler);
     }
 
-    /** The subscribing thread may belong to a pool whose class loader does not see the application. */
+    /** Tries Synod's class loader first, because the subscribing thread's loader may not see the application. */
     private static MachineKind find(final String kind)
     {
         final MachineKind found = find(kind, MachineKind.class.getClassLoader());

@@ -25,7 +25,7 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * Opens the appenders, queriers and subscriptions of one log, after checking the rights for them. They are closed with
- * the client or node. This class does so for log 0, and {@link NamedLogAccess} for the others.
+ * the client or node. This class does so for the main log, and {@link NamedLogAccess} for the others.
  */
 public sealed class LogAccess permits NamedLogAccess
 {
@@ -96,10 +96,10 @@ public sealed class LogAccess permits NamedLogAccess
             .open();
     }
 
-    /** Opens a connection for futures, which the I/O thread of log 0 polls together with its own. */
+    /** Opens a connection for futures, which the I/O thread of the main log polls together with its own. */
     RemoteClient newChildClient()
     {
-        return connector.newClient(connect().carried());
+        return connector.newClient(connect().withoutSharedWork());
     }
 
     /** Opens subscriptions on {@code log} whose start has to be looked up. Throws if the log may not be read. */
@@ -114,10 +114,10 @@ public sealed class LogAccess permits NamedLogAccess
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
         final CommandHandler reader = readerOf(log, handler);
-        return connector.handles.keep(stream(fromSequence, reader, connector.handles::remove));
+        return connector.handles.register(stream(fromSequence, reader, connector.handles::remove));
     }
 
-    /** Returns the handler for the commands as they are stored. */
+    /** Returns the handler that receives the stored commands, and passes them on to the application's handler. */
     CommandHandler readerOf(final OrderedLog log, final CommandHandler handler)
     {
         return handler;
@@ -130,7 +130,7 @@ public sealed class LogAccess permits NamedLogAccess
         SubscriptionNames.check(name);
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
-        return connector.handles.keep(new NamedSubscription(connectHandle(), connector.owner.times(), name,
+        return connector.handles.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
             fromSequence, from -> log.subscribe(from, handler),
             localMember() == AdminRequests.ALL ? null : from -> stream(from, handler, closed -> {}),
             connector.handles::remove, connector.owner.fault()));

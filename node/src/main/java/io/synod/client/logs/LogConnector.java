@@ -37,7 +37,7 @@ public final class LogConnector
     private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /**
-     * How a client or node connects.
+     * The settings of the client or node that owns the connector.
      *
      * @param name    names it in error messages.
      * @param nearest the member in this process, or {@link io.synod.client.Members#NOBODY}.
@@ -51,7 +51,7 @@ public final class LogConnector
     final Owner owner;
     final SharedChannels channels;
     final LogHandles handles;
-    /** The futures of log 0. */
+    /** The futures of the main log. */
     final LogFutures futures;
     private final LogAccess main = new LogAccess(this);
     private final AtomicBoolean isSearching = new AtomicBoolean();
@@ -78,9 +78,8 @@ public final class LogConnector
     }
 
     /**
-     * Opens a named log without sending anything. It ends with the client or node, or when its route fails.
-     *
-     * @param lingerNs how long the futures' connection stays open without a request.
+     * Opens a named log without sending anything. It ends with the client or node, or when its route fails. The
+     * connection of its futures closes after {@code lingerNs} without a request.
      */
     public NamedLogAccess open(final LogRoute route, final LogOptions options, final long lingerNs)
     {
@@ -90,7 +89,7 @@ public final class LogConnector
 
     RemoteClient newClient(final ClientConnection connection)
     {
-        return handles.keep(RemoteClient.over(
+        return handles.register(RemoteClient.over(
             connection, owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault()));
     }
 
@@ -125,7 +124,7 @@ public final class LogConnector
     }
 
     /**
-     * Asks the members of log 0 for their status, unless the caller's previous request is still running.
+     * Asks the members of the main log for their status, unless the caller's previous request is still running.
      *
      * @param isAsking   true while the caller's request is running.
      * @param onStatuses gets the statuses that have arrived after a short time, by member id.

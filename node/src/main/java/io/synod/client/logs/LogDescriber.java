@@ -38,8 +38,8 @@ final class LogDescriber
     private static final int LANES = 128;
     private static final long REPEAT_NS = 1_000_000_000L;
     private static final long CATALOG_WAIT_NS = 2_000_000_000L;
-    /** A replica counts as silent when no replica has responded for this long, so a busy cluster gets more time. */
-    private static final long PATIENCE_NS = 3_000_000_000L;
+    /** The wait ends when no replica of any log has responded for this long, so a busy cluster gets more time. */
+    private static final long SILENCE_NS = 3_000_000_000L;
     /** A member that is cut off may be the first to respond, so the others always get this long. */
     private static final long LEAST_WAIT_NS = 500_000_000L;
 
@@ -50,7 +50,7 @@ final class LogDescriber
     private final LogConnector connector;
     private final CatalogLink link;
     private final AtomicInteger next = new AtomicInteger();
-    /** The statuses of log 0, which have the zones, and show which members are not worth waiting for. */
+    /** The statuses of the main log, which have the zones, and show which members are not worth waiting for. */
     private final Map<Integer, MemberStatus> nodes = new ConcurrentHashMap<>();
     private volatile long respondedNs = System.nanoTime();
 
@@ -79,7 +79,7 @@ final class LogDescriber
             CompletableFuture.completedFuture(List.of()) : askNodes().thenComposeAsync(asked -> askLogs(listing)));
     }
 
-    /** A local copy may lack logs, so only the catalog's leader can confirm that there is none. */
+    /** Asks the catalog's leader, and later any member's copy. A copy may lack logs, so its empty result is ignored. */
     private CompletableFuture<Listing> lookUp(
         final Function<CatalogClient, CompletableFuture<List<CatalogEntry>>> lookup)
     {
@@ -141,7 +141,7 @@ final class LogDescriber
         {
             final long nowNs = System.nanoTime();
             return isComplete.test(nowNs - startNs.get()) ||
-                Math.min(nowNs - startNs.get(), nowNs - respondedNs) >= PATIENCE_NS;
+                Math.min(nowNs - startNs.get(), nowNs - respondedNs) >= SILENCE_NS;
         });
     }
 

@@ -18,8 +18,8 @@ import io.synod.handle.OpenHandles;
 public final class LogHandles
 {
     /**
-     * Shorter than the timeout of {@code AtExit}. A handler may be waiting for a request that only the close itself
-     * ends.
+     * How long dependents have to hand over before the connections close. It is shorter than the timeout of {@code
+     * AtExit}, and must be limited because a handler may wait for a request that only the close ends.
      */
     private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
@@ -30,18 +30,14 @@ public final class LogHandles
     private final ReentrantLock closing = new ReentrantLock();
     private volatile boolean isClosed;
 
-    /**
-     * Starts without handles.
-     *
-     * @param log names the log in error messages.
-     */
+    /** {@code log} names the log in error messages. */
     LogHandles(final String log)
     {
         this.log = log;
     }
 
     /** Registers a handle for {@link #close}. It is closed even if another thread is closing the log concurrently. */
-    public <T extends Handle> T keep(final T handle)
+    public <T extends Handle> T register(final T handle)
     {
         open.add(handle);
         if (isClosed)
@@ -86,12 +82,7 @@ public final class LogHandles
         return isClosed;
     }
 
-    /**
-     * Closes all handles, once.
-     *
-     * @param futures the log's futures.
-     * @param rest    closed last; may be null.
-     */
+    /** Closes the log's futures, all handles and then {@code rest}, which may be null. Later calls only wait. */
     void close(final LogFutures futures, final AutoCloseable rest)
     {
         final boolean isHandling = open.isHandling() || futures.isInCallback();

@@ -17,8 +17,8 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Access to a named log. It has no thread, and no connection while it is not in use. Subscriptions read from any
- * replica, also on a node.
+ * The {@link LogAccess} of a named log. It has no thread, and no connection while it is not in use. Subscriptions read
+ * from any replica, also on a node.
  */
 public final class NamedLogAccess extends LogAccess
 {
@@ -26,7 +26,7 @@ public final class NamedLogAccess extends LogAccess
     private final LogFutures futures;
     /** The kind of its state machine; null if it has none. */
     private final String machine;
-    /** Null until it is needed. */
+    /** This process's rights on the log; null until they are needed. */
     private volatile Party party;
 
     NamedLogAccess(final LogConnector connector, final LogRoute route, final String machine, final long lingerNs)
@@ -83,7 +83,7 @@ public final class NamedLogAccess extends LogAccess
         return connector.channels.newConnection(route);
     }
 
-    /** Only the connection to log 0 learns of changes to the nodes, so this opens that one too. */
+    /** Only the connection to the main log learns of changes to the nodes, so this opens that one too. */
     @Override
     ClientConnection connectHandle()
     {
