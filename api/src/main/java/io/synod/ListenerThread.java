@@ -57,7 +57,8 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         }
     }
 
-    private ListenerThread(
+    /** Subscribes on the calling thread, and starts the listener's thread. {@code name} may be null. */
+    ListenerThread(
         final OrderedLog log, final String name, final Start start, final ErrorPolicy policy,
         final CommandHandler handler)
     {
@@ -69,24 +70,15 @@ final class ListenerThread implements Listener, ListenerLoop.Task
         subscription =
             name == null ? log.subscribe(start, this::onCommand) : log.subscribe(name, start, this::onCommand);
         nextSequence = subscription.nextSequence();
-    }
-
-    /** Subscribes on the calling thread, and starts the listener's thread. {@code name} may be null. */
-    static Listener start(
-        final OrderedLog log, final String name, final Start start, final ErrorPolicy policy,
-        final CommandHandler handler)
-    {
-        final ListenerThread listener = new ListenerThread(log, name, start, policy, handler);
         try
         {
-            listener.loop.start();
+            loop.start();
         }
         catch (final OutOfMemoryError ex)
         {
-            listener.subscription.close();
+            subscription.close();
             throw ex;
         }
-        return listener;
     }
 
     private void onCommand(

@@ -252,7 +252,7 @@ public interface OrderedLog extends AutoCloseable
     default <T> Listener listen(
         final Start start, final Codec<T> codec, final ErrorPolicy policy, final Consumer<Message<T>> onMessage)
     {
-        return ListenerThread.start(this, null, start, policy, codec.handler(onMessage));
+        return new ListenerThread(this, null, start, policy, codec.handler(onMessage));
     }
 
     /**
@@ -265,14 +265,14 @@ public interface OrderedLog extends AutoCloseable
         final String name, final Start start, final Codec<T> codec, final ErrorPolicy policy,
         final Consumer<Message<T>> onMessage)
     {
-        return ListenerThread.start(
+        return new ListenerThread(
             this, Objects.requireNonNull(name, "name"), start, policy, codec.handler(onMessage));
     }
 
     /** Like {@link #listen(Start, Codec, Consumer)}, but passes raw buffers and allocates nothing per command. */
     default Listener listen(final Start start, final CommandHandler handler)
     {
-        return ListenerThread.start(this, null, start, ErrorPolicy.stop(), handler);
+        return new ListenerThread(this, null, start, ErrorPolicy.stop(), handler);
     }
 
     /**
@@ -280,7 +280,7 @@ public interface OrderedLog extends AutoCloseable
      */
     default Listener listen(final String name, final Start start, final CommandHandler handler)
     {
-        return ListenerThread.start(this, Objects.requireNonNull(name, "name"), start, ErrorPolicy.stop(), handler);
+        return new ListenerThread(this, Objects.requireNonNull(name, "name"), start, ErrorPolicy.stop(), handler);
     }
 
     /**

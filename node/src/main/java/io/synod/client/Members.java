@@ -376,8 +376,7 @@ public final class Members
         long behind = MemberSet.EMPTY;
         for (final KnownMember member : members)
         {
-            final boolean isBehind = member.isServing && member.decidedSequence < sequence;
-            if (isBehind)
+            if (member.isServing && member.decidedSequence < sequence)
             {
                 behind = MemberSet.with(behind, member.memberId);
             }

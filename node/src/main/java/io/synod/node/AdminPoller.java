@@ -4,7 +4,6 @@ package io.synod.node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
@@ -13,6 +12,7 @@ import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
@@ -73,10 +73,7 @@ sealed interface AdminPoller extends AutoCloseable
     /** Polls a dedicated connection on the calling thread, so that it does not depend on a node that may stall. */
     final class Caller implements AdminPoller
     {
-        private static final long MIN_PARK_NS = 1_000;
-        private static final long MAX_PARK_NS = 1_000_000;
-
-        private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
+        private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
         private final ClientConfig config;
         private RemoteClient client;
 

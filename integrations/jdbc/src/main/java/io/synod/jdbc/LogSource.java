@@ -114,12 +114,6 @@ final class LogSource<T> extends Source<Message<T>>
     }
 
     @Override
-    void onOffset(final int partition, final long nextSequence)
-    {
-        // The cluster keeps no state for the sink of a log.
-    }
-
-    @Override
     void close()
     {
         if (subscription != null)

@@ -82,7 +82,10 @@ abstract class Source<R>
     abstract void pause(int partition);
 
     /** Called when the database has all records before {@code nextSequence}. */
-    abstract void onOffset(int partition, long nextSequence);
+    void onOffset(final int partition, final long nextSequence)
+    {
+        // Only a topic's source reports offsets to the cluster.
+    }
 
     abstract void close();
 

@@ -66,7 +66,7 @@ public final class AeronMemberLinks implements MemberLinks
 
     private SharedLink link(final int memberId)
     {
-        return route == null ? shared.link(memberId) : shared.namedLink(memberId);
+        return route == null ? shared.channels().link(memberId) : shared.channels().namedLink(memberId);
     }
 
     void settle()
@@ -170,7 +170,8 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public boolean sendConnect(final int memberId)
     {
-        final String channel = shared.link(memberId).responseChannel();
-        return channel != null && outboxes[memberId].sendConnect(shared.repliesStreamId(), commandsStreamId, channel);
+        final String channel = shared.channels().link(memberId).responseChannel();
+        return channel != null &&
+            outboxes[memberId].sendConnect(shared.channels().repliesStreamId(), commandsStreamId, channel);
     }
 }

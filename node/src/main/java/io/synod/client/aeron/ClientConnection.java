@@ -12,6 +12,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
+import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.CommandsStream;
@@ -373,6 +374,22 @@ public final class ClientConnection implements AutoCloseable
         return shared.isWorking();
     }
 
+    /** Sends a closing handle's last requests, and then tells the members that this client is leaving. */
+    void disconnect(final Members members, final Runnable lastRequests)
+    {
+        try
+        {
+            lastRequests.run();
+            members.disconnect();
+            workWhileClosing();
+        }
+        catch (final AgentTerminationException ex)
+        {
+            // The media driver has already dropped this client. The members expire its connection and session, and a
+            // named subscription later rereads what was not saved.
+        }
+    }
+
     @Override
     public void close()
     {
@@ -398,15 +415,15 @@ public final class ClientConnection implements AutoCloseable
         return polledUntilNs.getOpaque();
     }
 
-    boolean hasNewAnswers()
-    {
-        return answers.hasAdded();
-    }
-
     /** Does the shared work only, which is safe while another thread uses this connection. */
     int workShared()
     {
         return shared.work(this);
+    }
+
+    boolean hasNewAnswers()
+    {
+        return answers.hasAdded();
     }
 
     // Called by the thread that does the shared work.

@@ -107,7 +107,7 @@ final class Demultiplexer
     int receive(final ClientConnection caller, final boolean hasTransferred)
     {
         return channels.pollReplies(answers, FRAGMENT_LIMIT) +
-            channels.onCommands(sharedCommands.receive(FRAGMENT_LIMIT)) +
+            channels.wakeDriverIfMany(sharedCommands.receive(FRAGMENT_LIMIT)) +
             receiveDedicated(caller) + (hasTransferred ? receiveForWaiting() : 0);
     }
 

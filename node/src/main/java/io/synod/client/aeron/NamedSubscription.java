@@ -8,8 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -20,6 +18,7 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.PositionSaver;
 import io.synod.failure.Reason;
+import io.synod.handle.Closing;
 import io.synod.handle.Handle;
 import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.Proposal;
@@ -357,18 +356,8 @@ public final class NamedSubscription extends WaitingSubscription
     @Override
     protected void releaseResources()
     {
-        try
-        {
-            saveAtClose();
-        }
-        catch (final AgentTerminationException ex)
-        {
-            // The media driver has already dropped this client. The next run rereads what was not saved.
-        }
-        finally
-        {
-            CloseHelper.closeAll(commands, connection, () -> onClose.accept(this));
-        }
+        Closing.closeAll(() -> connection.disconnect(core.members(), this::saveAtClose),
+            commands, connection, () -> onClose.accept(this));
     }
 
     /** Saves the position, with a short timeout. Without a leader, the next run starts at the previous position. */
@@ -386,7 +375,5 @@ public final class NamedSubscription extends WaitingSubscription
             core.onTime(System.nanoTime());
             idle.idle(connection.workWhileClosing() + connection.pollReplies() + core.work());
         }
-        core.members().disconnect();
-        connection.workWhileClosing();
     }
 }

@@ -21,9 +21,9 @@ import io.synod.transport.aeron.TransportDriver;
 /**
  * An Aeron client, possibly with its media driver, and its channels. It can be closed and reopened.
  * <p>
- * One thread at a time may use it, except for {@link #link} and {@link #repliesStreamId}. Other threads may send at any
- * time, so this class holds the send lock whenever a stream may be closed. Opening and closing run on a separate
- * thread, because an interrupt of the caller would close the shared Aeron client.
+ * One thread at a time may use it, except for {@link #link}, {@link #namedLink} and {@link #repliesStreamId}. Other
+ * threads may send at any time, so this class holds the send lock whenever a stream may be closed. Opening and closing
+ * run on a separate thread, because an interrupt of the caller would close the shared Aeron client.
  */
 final class OpenChannels
 {
@@ -228,16 +228,14 @@ final class OpenChannels
         {
             threads.onReplies();
         }
-        if (count >= MANY_FRAGMENTS)
-        {
-            // More may be waiting, and the driver notices the freed space only when it runs.
-            threads.onRequest();
-        }
-        return count;
+        return wakeDriverIfMany(count);
     }
 
-    /** Wakes the driver if many fragments were read from the shared command stream. Returns the count. */
-    int onCommands(final int count)
+    /**
+     * Wakes the driver if many fragments were read from a stream: more may be waiting, and the driver notices the freed
+     * space only when it runs. Returns the count.
+     */
+    int wakeDriverIfMany(final int count)
     {
         if (count >= MANY_FRAGMENTS)
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.transport.aeron.DriverMode;
@@ -26,6 +27,12 @@ public final class PollingThreads
         this.pollers = pollers;
         this.driverThread = driverThread;
         this.mayPollersSleep = mayPollersSleep;
+    }
+
+    /** Creates an idle strategy for a blocking call that polls its own connection. It parks for up to a millisecond. */
+    public static IdleStrategy newBlockingIdleStrategy()
+    {
+        return new BackoffIdleStrategy(0, 1, 1_000, 1_000_000);
     }
 
     /** Creates the instance for a process that has only clients. */

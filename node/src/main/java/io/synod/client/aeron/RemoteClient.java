@@ -4,7 +4,6 @@ package io.synod.client.aeron;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -17,6 +16,7 @@ import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.ProducerCore;
+import io.synod.handle.Closing;
 import io.synod.handle.ExclusiveHandle;
 import io.synod.handle.Handle;
 import io.synod.transport.aeron.MemberAddresses;
@@ -457,18 +457,8 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     @Override
     protected void releaseResources()
     {
-        try
-        {
-            closeSession();
-        }
-        catch (final AgentTerminationException ex)
-        {
-            // The media driver has already dropped this client. The session will expire.
-        }
-        finally
-        {
-            CloseHelper.closeAll(connection, () -> onClose.accept(this));
-        }
+        Closing.closeAll(
+            () -> connection.disconnect(core.members(), this::closeSession), connection, () -> onClose.accept(this));
     }
 
     /**
@@ -497,7 +487,5 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
                 Thread.onSpinWait();
             }
         }
-        core.members().disconnect();
-        connection.workWhileClosing();
     }
 }

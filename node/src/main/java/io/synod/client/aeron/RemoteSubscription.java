@@ -4,8 +4,6 @@ package io.synod.client.aeron;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.CommandHandler;
@@ -15,6 +13,7 @@ import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
+import io.synod.handle.Closing;
 import io.synod.handle.Handle;
 import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.MemberSet;
@@ -320,18 +319,7 @@ public final class RemoteSubscription extends WaitingSubscription
     @Override
     protected void releaseResources()
     {
-        try
-        {
-            core.members().disconnect();
-            connection.workWhileClosing();
-        }
-        catch (final AgentTerminationException ex)
-        {
-            // The media driver has already dropped this client. The members drop it after a timeout.
-        }
-        finally
-        {
-            CloseHelper.closeAll(connection, () -> onClose.accept(this));
-        }
+        Closing.closeAll(
+            () -> connection.disconnect(core.members(), () -> {}), connection, () -> onClose.accept(this));
     }
 }

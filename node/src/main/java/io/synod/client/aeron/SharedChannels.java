@@ -284,7 +284,11 @@ public final class SharedChannels
         try
         {
             connections.subscribe(connection);
-            if (!tryOpen(connection))
+            try
+            {
+                connection.openCommands(channels);
+            }
+            catch (final RuntimeException ex)
             {
                 // The media driver dropped this client while no thread was polling.
                 closeQuietly();
@@ -299,19 +303,6 @@ public final class SharedChannels
         finally
         {
             working.unlock();
-        }
-    }
-
-    private boolean tryOpen(final ClientConnection connection)
-    {
-        try
-        {
-            connection.openCommands(channels);
-            return true;
-        }
-        catch (final RuntimeException ex)
-        {
-            return false;
         }
     }
 
@@ -358,7 +349,7 @@ public final class SharedChannels
         final long all = directory.members().members();
         for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
         {
-            if (link(id).isConnected())
+            if (channels.link(id).isConnected())
             {
                 return true;
             }
@@ -402,24 +393,15 @@ public final class SharedChannels
         return turns;
     }
 
-    SharedLink link(final int memberId)
+    /** Without the lock, use only the methods that {@link OpenChannels} allows for any thread. */
+    OpenChannels channels()
     {
-        return channels.link(memberId);
-    }
-
-    SharedLink namedLink(final int memberId)
-    {
-        return channels.namedLink(memberId);
+        return channels;
     }
 
     long openings()
     {
         return openings;
-    }
-
-    int repliesStreamId()
-    {
-        return channels.repliesStreamId();
     }
 
     boolean isDrivenByPolls()

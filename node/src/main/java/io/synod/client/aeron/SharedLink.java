@@ -92,18 +92,16 @@ final class SharedLink implements LinkSink
 
     private boolean tryLock()
     {
-        int left = ATTEMPTS;
-        while (!sending.tryLock())
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++)
         {
-            left--;
-            if (left == 0)
+            if (sending.tryLock())
             {
-                // Treated as back pressure: the sender retries on its next poll.
-                return false;
+                return true;
             }
             Thread.onSpinWait();
         }
-        return true;
+        // Treated as back pressure: the sender retries on its next poll.
+        return false;
     }
 
     /** The caller must hold the lock. */

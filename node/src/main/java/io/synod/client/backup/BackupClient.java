@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.backup.BackupDamage;
@@ -13,6 +12,7 @@ import io.synod.backup.BackupWriter;
 import io.synod.client.ClientCore;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.ClientConnection;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
@@ -22,13 +22,11 @@ public final class BackupClient implements AutoCloseable
 {
     private static final long REPEAT_NS = 200_000_000L;
     private static final long SILENCE_NS = 10_000_000_000L;
-    private static final long MIN_PARK_NS = 1_000;
-    private static final long MAX_PARK_NS = 1_000_000;
 
     private final ClientConnection connection;
     private final ClientCore core;
     private final long bytesPerSecond;
-    private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
+    private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
 
     private int memberId;
     private long backupId;

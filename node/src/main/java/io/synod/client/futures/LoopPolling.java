@@ -297,16 +297,16 @@ public final class LoopPolling implements Callbacks, AutoCloseable
                 }
                 finally
                 {
-                    close(agent);
+                    closeAgent();
                 }
             }
         }
 
-        private void close(final Agent ended)
+        private void closeAgent()
         {
             try
             {
-                ended.onClose();
+                agent.onClose();
             }
             catch (final Throwable ex)
             {

@@ -123,13 +123,11 @@ public final class NamedLogAccess extends LogAccess
     {
         try (RemoteClient client = newClient())
         {
-            return connector.awaitLeader(() -> pollLeaderBallot(client), timeout);
+            return connector.awaitLeader(() ->
+            {
+                client.poll(ClientCore.NO_COMMANDS);
+                return client.core().members().leaderBallot();
+            }, timeout);
         }
-    }
-
-    private static long pollLeaderBallot(final RemoteClient client)
-    {
-        client.poll(ClientCore.NO_COMMANDS);
-        return client.core().members().leaderBallot();
     }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 import io.synod.Appender;
@@ -15,6 +14,7 @@ import io.synod.client.AdminRequests;
 import io.synod.client.ClientCore;
 import io.synod.client.PositionSaver;
 import io.synod.client.StartFinder;
+import io.synod.client.aeron.PollingThreads;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
@@ -23,10 +23,7 @@ import io.synod.transport.client.StartFound;
 /** The blocking requests of one call to {@code subscribe}. They share a connection and a deadline. */
 final class StartLookup implements AutoCloseable
 {
-    private static final long MIN_PARK_NS = 1_000;
-    private static final long MAX_PARK_NS = 1_000_000;
-
-    private final IdleStrategy idle = new BackoffIdleStrategy(0, 1, MIN_PARK_NS, MAX_PARK_NS);
+    private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
     private final long beganNs = System.nanoTime();
     private final RemoteClient client;
     private final Start start;

@@ -137,7 +137,7 @@ public final class RawClient implements AutoCloseable
         public void sendOn(final Line line, final Predicate<RequestOutbox> request)
         {
             final RequestOutbox outbox = new RequestEncoder(
-                config.clientIdentity(), memberId, line.connection.connectionId(), channels.link(memberId));
+                config.clientIdentity(), memberId, line.connection.connectionId(), channels.channels().link(memberId));
             await("the request is sent", () -> request.test(outbox));
         }
 
@@ -145,10 +145,11 @@ public final class RawClient implements AutoCloseable
         public void connectToStreamOf(final RawClient owner)
         {
             final RequestOutbox outbox = new RequestEncoder(
-                config.clientIdentity(), memberId, ~connection.connectionId(), channels.link(memberId));
-            final int streamId = owner.channels.repliesStreamId();
+                config.clientIdentity(), memberId, ~connection.connectionId(), channels.channels().link(memberId));
+            final int streamId = owner.channels.channels().repliesStreamId();
             await("the request is sent",
-                () -> outbox.sendConnect(streamId, streamId + 1, owner.channels.link(memberId).responseChannel()));
+                () -> outbox.sendConnect(streamId, streamId + 1,
+                owner.channels.channels().link(memberId).responseChannel()));
         }
 
         /** Asks for the status. The member has then taken earlier requests, except those of sessions. */
