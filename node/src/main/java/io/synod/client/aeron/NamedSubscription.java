@@ -181,11 +181,7 @@ public final class NamedSubscription extends WaitingSubscription
 
     private int work(final long nowNs)
     {
-        final Throwable cause = fault.get();
-        if (cause != null)
-        {
-            throw new TransportStoppedException(cause);
-        }
+        TransportStoppedException.throwIfFaulted(fault.get());
         workedNs = nowNs;
         core.onTime(nowNs);
         final int workCount = connection.work() + connection.pollReplies() + core.work();

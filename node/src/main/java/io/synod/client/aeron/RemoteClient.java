@@ -21,7 +21,6 @@ import io.synod.handle.ExclusiveHandle;
 import io.synod.handle.Handle;
 import io.synod.transport.aeron.MemberAddresses;
 
-import static io.synod.client.ClientCore.NO_COMMANDS;
 import static io.synod.client.ClientCore.NO_QUERIES;
 
 /**
@@ -152,7 +151,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
-            refuseIfFaulted();
+            TransportStoppedException.throwIfFaulted(fault.get());
             // After prepareClose, further work would replace the closed session with a new one.
             return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
         }
@@ -259,7 +258,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
-            refuseIfFaulted();
+            TransportStoppedException.throwIfFaulted(fault.get());
             final int replayed = deferred.replay(handler, answerHandler);
             connection.refuseIfFailed();
             return replayed + step(handler, answerHandler);
@@ -287,21 +286,9 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return workCount;
     }
 
-    /**
-     * Throws if the node has stopped. Otherwise the client would wait ten seconds for its media driver, and blame that.
-     */
-    private void refuseIfFaulted()
+    private int receiveReplies()
     {
-        final Throwable cause = fault.get();
-        if (cause != null)
-        {
-            throw new TransportStoppedException(cause);
-        }
-    }
-
-    private int receiveReplies(final AckHandler handler, final AnswerHandler answerHandler)
-    {
-        core.onTime(System.nanoTime(), handler, answerHandler);
+        core.onTime(System.nanoTime());
         return connection.pollReplies();
     }
 
@@ -445,7 +432,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
                 preparedNs = System.nanoTime();
                 core.closeSession();
             }
-            receiveReplies(NO_COMMANDS, NO_QUERIES);
+            receiveReplies();
             return !core.isConnected() || System.nanoTime() - preparedNs >= 2 * times.retryIntervalNs();
         }
         finally
@@ -472,7 +459,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
             System.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
         long askedNs = Long.MIN_VALUE / 2;
         // The session may be closed already.
-        receiveReplies(NO_COMMANDS, NO_QUERIES);
+        receiveReplies();
         while (core.isConnected() && System.nanoTime() - deadlineNs < 0)
         {
             if (System.nanoTime() - askedNs >= times.connectIntervalNs())
@@ -480,7 +467,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
                 askedNs = System.nanoTime();
                 core.closeSession();
             }
-            final int workCount = connection.workWhileClosing() + receiveReplies(NO_COMMANDS, NO_QUERIES);
+            final int workCount = connection.workWhileClosing() + receiveReplies();
             // Do no further work when the session is closed: that would open another one.
             if (core.isConnected() && workCount + core.work() == 0)
             {

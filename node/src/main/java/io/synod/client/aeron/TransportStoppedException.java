@@ -11,7 +11,7 @@ final class TransportStoppedException extends AgentTerminationException implemen
 {
     private static final long serialVersionUID = 1;
 
-    TransportStoppedException(final Throwable fault)
+    private TransportStoppedException(final Throwable fault)
     {
         super(fault);
     }
@@ -19,6 +19,15 @@ final class TransportStoppedException extends AgentTerminationException implemen
     TransportStoppedException(final String message)
     {
         super(message);
+    }
+
+    /** Without this check a client would wait ten seconds for a stopped node's media driver, and then blame that. */
+    static void throwIfFaulted(final Throwable fault)
+    {
+        if (fault != null)
+        {
+            throw new TransportStoppedException(fault);
+        }
     }
 
     @Override
