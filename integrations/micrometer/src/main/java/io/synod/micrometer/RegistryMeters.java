@@ -20,7 +20,7 @@ import io.micrometer.core.instrument.Timer;
 import io.synod.http.MetricVisitor.Kind;
 import io.synod.transport.client.Histogram;
 
-/** The meters of a node in one registry. */
+/** Registers a node's meters in one registry, and keeps them up to date. */
 final class RegistryMeters
 {
     private static final double NANOS = 1_000_000_000;

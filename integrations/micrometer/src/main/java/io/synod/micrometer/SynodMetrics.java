@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.micrometer;
 
+import io.synod.support.Daemon;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
@@ -73,7 +74,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         try
         {
             meters.show(Sample.of(node));
-            keep(meters);
+            register(meters);
         }
         catch (final Throwable ex)
         {
@@ -82,7 +83,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         }
     }
 
-    private synchronized void keep(final RegistryMeters meters)
+    private synchronized void register(final RegistryMeters meters)
     {
         if (closed.getCount() == 0)
         {
@@ -92,13 +93,11 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         if (!isStarted)
         {
             isStarted = true;
-            final Thread thread = new Thread(this::follow, "synod-metrics-" + node.config().memberId());
-            thread.setDaemon(true);
-            thread.start();
+            Daemon.start("synod-metrics-" + node.config().memberId(), this::refreshUntilClosed);
         }
     }
 
-    private void follow()
+    private void refreshUntilClosed()
     {
         try
         {
@@ -122,8 +121,12 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
     /** Updates all registries with the node's current metrics. Returns false if the node is closed. */
     boolean refresh()
     {
-        final Optional<List<Sample>> samples = samples();
-        if (samples.isEmpty())
+        final List<Sample> samples;
+        try
+        {
+            samples = Sample.of(node);
+        }
+        catch (final IllegalStateException ex)
         {
             return false;
         }
@@ -132,7 +135,7 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
         {
             try
             {
-                meters.show(samples.get());
+                meters.show(samples);
             }
             catch (final RuntimeException ex)
             {
@@ -141,18 +144,6 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
             }
         }
         return true;
-    }
-
-    private Optional<List<Sample>> samples()
-    {
-        try
-        {
-            return Optional.of(Sample.of(node));
-        }
-        catch (final IllegalStateException ex)
-        {
-            return Optional.empty();
-        }
     }
 
     private void warn(final RuntimeException ex)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.micrometer;
 
+import java.util.stream.LongStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -20,8 +21,8 @@ final class TimerCopy
     private double sumNs;
 
     /**
-     * The limits ascend, and are followed by one unbounded bucket. The counts are cumulative: one for each limit, and
-     * then the total.
+     * Starts from the histogram's current state. The limits ascend, and one unbounded bucket follows them. The counts
+     * are cumulative: one for each limit, and then the total.
      */
     TimerCopy(final long[] limitsNs, final long[] counts, final double sumSeconds)
     {
@@ -33,36 +34,31 @@ final class TimerCopy
     /** Converts the bucket limits for a timer. */
     static Duration[] buckets(final long... limitsNs)
     {
-        final Duration[] buckets = new Duration[limitsNs.length];
-        for (int i = 0; i < buckets.length; i++)
-        {
-            buckets[i] = Duration.ofNanos(limitsNs[i]);
-        }
-        return buckets;
+        return LongStream.of(limitsNs).mapToObj(Duration::ofNanos).toArray(Duration[]::new);
     }
 
     /** Records the samples that were added since the last call. */
     void follow(final Timer timer, final long[] newCounts, final double newSumSeconds)
     {
         final long[] added = new long[counts.length];
-        double least = 0;
-        double most = 0;
+        double minSumNs = 0;
+        double maxSumNs = 0;
         for (int bucket = 0; bucket < added.length; bucket++)
         {
             added[bucket] = newCounts[bucket] - counts[bucket] -
                 (bucket == 0 ? 0 : newCounts[bucket - 1] - counts[bucket - 1]);
-            least += (double)added[bucket] * leastNs(bucket);
-            most += (double)added[bucket] * mostNs(bucket);
+            minSumNs += (double)added[bucket] * minNs(bucket);
+            maxSumNs += (double)added[bucket] * maxNs(bucket);
         }
         // Place all samples at the same relative position in their buckets, chosen so that their sum is correct.
-        final double open = newSumSeconds * NANOS - sumNs - least;
-        final double share = most > least ? Math.min(1, Math.max(0, open / (most - least))) : 0;
-        final long longest = added[limitsNs.length];
-        final double beyond = longest == 0 ? 0 : Math.max(0, open - (most - least)) / longest;
+        final double unassignedNs = newSumSeconds * NANOS - sumNs - minSumNs;
+        final double fraction = maxSumNs > minSumNs ? Math.min(1, Math.max(0, unassignedNs / (maxSumNs - minSumNs))) : 0;
+        final long unboundedCount = added[limitsNs.length];
+        final double excessNs = unboundedCount == 0 ? 0 : Math.max(0, unassignedNs - (maxSumNs - minSumNs)) / unboundedCount;
         for (int bucket = 0; bucket < added.length; bucket++)
         {
-            final long ns = leastNs(bucket) + (long)(share * (mostNs(bucket) - leastNs(bucket))) +
-                (bucket == limitsNs.length ? (long)beyond : 0);
+            final long ns = minNs(bucket) + (long)(fraction * (maxNs(bucket) - minNs(bucket))) +
+                (bucket == limitsNs.length ? (long)excessNs : 0);
             for (long i = 0; i < added[bucket]; i++)
             {
                 timer.record(ns, TimeUnit.NANOSECONDS);
@@ -72,14 +68,14 @@ final class TimerCopy
         }
     }
 
-    private long leastNs(final int bucket)
+    private long minNs(final int bucket)
     {
         return bucket == 0 ? 0 : limitsNs[bucket - 1] + 1;
     }
 
     /** The upper bound of a bucket. The unbounded one uses its lower bound, and the rest of the sum is added later. */
-    private long mostNs(final int bucket)
+    private long maxNs(final int bucket)
     {
-        return bucket == limitsNs.length ? leastNs(bucket) : limitsNs[bucket];
+        return bucket == limitsNs.length ? minNs(bucket) : limitsNs[bucket];
     }
 }

@@ -9,7 +9,7 @@
  *                          Sample                        one series of the node
  * </pre>
  *
- * May import: {@code io.synod.node}, the metric types of {@code io.synod.http} and {@code io.synod.transport.client},
- * and Micrometer.
+ * May import: {@code io.synod.node}, {@code io.synod.support}, the metric types of {@code io.synod.http} and {@code
+ * io.synod.transport.client}, and Micrometer.
  */
 package io.synod.micrometer;

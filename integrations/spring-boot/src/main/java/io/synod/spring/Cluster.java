@@ -40,10 +40,7 @@ final class Cluster implements SmartInitializingSingleton
         this.beans = beans;
     }
 
-    /**
-     * Returns the main log's bean; null if the application has several and none is primary. Beans of named logs are
-     * ignored.
-     */
+    /** Returns the main log's bean, ignoring those of named logs; null if there are several and none is primary. */
     FutureLog mainLogOrNull()
     {
         final FutureLog unique = beans.getBeanProvider(FutureLog.class).getIfUnique();
@@ -121,7 +118,7 @@ final class Cluster implements SmartInitializingSingleton
         return await("open the log '" + name + "'", logs().logAsync(name));
     }
 
-    /** Like {@link #log}. */
+    /** Opens a topic. Like {@link #log}, it first creates a declared topic during startup. */
     Topic topic(final String name)
     {
         if (!hasCreatedAll)
@@ -159,10 +156,7 @@ final class Cluster implements SmartInitializingSingleton
         }
     }
 
-    /**
-     * Returns a {@link ConfigException} during startup, because Boot reports that briefly, without the stack traces of
-     * all beans.
-     */
+    /** Returns a {@link ConfigException} during startup, which Boot reports without the stack traces of all beans. */
     private RuntimeException failure(final Reason reason, final String message, final Throwable cause)
     {
         return hasCreatedAll ? new SynodException(reason, message, cause) : new ConfigException(message);

@@ -12,8 +12,8 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 
 /**
- * Fails while there is no leader, after a fault of the node, and after a listener, a partition or a sink has stopped.
- * It uses none of Boot's health types, which differ between its versions.
+ * The starter's health check. It fails while there is no leader, after a fault of the node, and after a listener, a
+ * partition or a sink has stopped. It uses none of Boot's health types, which differ between its versions.
  */
 record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
 {

@@ -31,11 +31,11 @@ import io.synod.topics.TopicRecord;
 /** One validated {@link SynodListener} method, and its listener while it runs. */
 final class ListenerMethod
 {
-    /** The {@link #place} of the listener method that this thread is running. */
+    /** The {@link #label} of the listener method that this thread is running. */
     private static final ThreadLocal<String> RUNNING = new ThreadLocal<>();
 
     /** The names of the bean and the method, as in {@code billing.onOrder}. */
-    private final String place;
+    private final String label;
     private final ListenerSource source;
     private final Object bean;
     private final Method method;
@@ -44,7 +44,7 @@ final class ListenerMethod
     private final boolean takesRecord;
     private final Codec<?> codec;
     private final LongAdder handled = new LongAdder();
-    /** One run for each start of the context, so that the counts of earlier runs stay in the metrics. */
+    /** Each start of the context adds a run. Earlier runs are kept, so that their counts stay in the metrics. */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
     private volatile long lastSequence;
 
@@ -57,7 +57,7 @@ final class ListenerMethod
         final Method declared,
         final SynodListener annotation)
     {
-        place = beanName + '.' + declared.getName();
+        label = beanName + '.' + declared.getName();
         source = new ListenerSource(beans, toString(), annotation);
         source.require(declared.getParameterCount() == 1 && declared.getReturnType() == void.class,
             "must return void and have one parameter: the value, or a Message or TopicRecord of it");
@@ -84,7 +84,7 @@ final class ListenerMethod
     /** Identifies the listener in health details and metrics. */
     String id()
     {
-        return source.id().isEmpty() ? place : source.id();
+        return source.id().isEmpty() ? label : source.id();
     }
 
     void start(final Cluster cluster)
@@ -121,7 +121,7 @@ final class ListenerMethod
 
     private void call(final Object argument)
     {
-        RUNNING.set(place);
+        RUNNING.set(label);
         try
         {
             method.invoke(bean, argument);
@@ -152,7 +152,7 @@ final class ListenerMethod
         return runs.isEmpty() ? Optional.empty() : Optional.of(runs.get(runs.size() - 1));
     }
 
-    /** Empty until the first start. */
+    /** Returns the status of the latest run; empty until the first start. */
     Optional<ListenerStatus> status()
     {
         return current().map(run -> run.status().get());
@@ -198,18 +198,18 @@ final class ListenerMethod
     CompletableFuture<Void> stop()
     {
         final AutoCloseable listener = current().map(Run::listener).orElse(() -> {});
-        if (place.equals(RUNNING.get()))
+        if (label.equals(RUNNING.get()))
         {
             // The method is closing its own context, and another thread would wait for it to return.
-            Shutdown.close(id(), listener);
+            BackgroundLifecycle.close(id(), listener);
             return CompletableFuture.completedFuture(null);
         }
-        return Shutdown.closeAsync(id(), listener);
+        return BackgroundLifecycle.closeAsync(id(), listener);
     }
 
     @Override
     public String toString()
     {
-        return "@SynodListener method " + place;
+        return "@SynodListener method " + label;
     }
 }

@@ -24,7 +24,7 @@ import io.synod.topics.TopicRecord;
 final class ListenerSource
 {
     private final ConfigurableListableBeanFactory beans;
-    /** The method, for error messages. */
+    /** The name of the annotated method, for error messages. */
     private final String owner;
     private final String topic;
     private final String group;
@@ -35,10 +35,10 @@ final class ListenerSource
     private final String log;
     private final String name;
     private final Start from;
-    /** Null until the first start, and for a topic. */
+    /** The log listener that was started last; null until the first start, and for a topic. */
     private volatile Listener lastListener;
 
-    /** A listener of either kind that has started. */
+    /** A log listener or topic listener that has started. */
     record Run(Supplier<ListenerStatus> status, AutoCloseable listener)
     {
     }

@@ -21,11 +21,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 
 import io.synod.protocol.ConfigException;
 
-/**
- * Finds the {@link SynodListener} methods of a context, and runs them. They start before the web server, and stop
- * after it has finished its requests, but before any bean is destroyed.
- */
-final class Listeners implements SmartInitializingSingleton, SmartLifecycle, DisposableBean, MeterBinder
+/** Finds the {@link SynodListener} methods of a context, and runs them. */
+final class Listeners extends BackgroundLifecycle implements SmartInitializingSingleton, DisposableBean, MeterBinder
 {
     private static final MetadataLookup<SynodListener> ANNOTATION =
         method -> AnnotatedElementUtils.findMergedAnnotation(method, SynodListener.class);
@@ -34,10 +31,8 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Dis
     private final Cluster cluster;
     private final Codecs codecs;
     private final LogCloser closer;
-    private final KeepAlive keepAlive = new KeepAlive("synod-listeners");
-    /** Null until the first use, which may be the binding of metrics. */
+    /** The methods that were found; null until the first use, which may be the binding of metrics. */
     private volatile List<ListenerMethod> methods;
-    private volatile boolean isRunning;
     private volatile CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
 
     Listeners(
@@ -97,12 +92,11 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Dis
         try
         {
             methods().forEach(method -> method.start(cluster));
-            keepAlive.keepIf(!methods().isEmpty());
-            isRunning = true;
+            onStarted("synod-listeners", !methods().isEmpty());
         }
         finally
         {
-            if (!isRunning)
+            if (!isRunning())
             {
                 // Spring does not stop a bean that failed to start.
                 stop();
@@ -111,23 +105,8 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Dis
     }
 
     @Override
-    public void stop()
+    CompletableFuture<Void> closeAll()
     {
-        stopAll().join();
-    }
-
-    /** Does not block, so that Spring's timeout applies to a method that never returns. */
-    @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback is the only result.
-    public void stop(final Runnable callback)
-    {
-        stopAll().whenComplete((done, ex) -> callback.run());
-    }
-
-    private CompletableFuture<Void> stopAll()
-    {
-        isRunning = false;
-        keepAlive.release();
         stopped =
             CompletableFuture.allOf(methods().stream().map(ListenerMethod::stop).toArray(CompletableFuture[]::new));
         return stopped;
@@ -140,18 +119,6 @@ final class Listeners implements SmartInitializingSingleton, SmartLifecycle, Dis
         {
             closer.onStuckListener();
         }
-    }
-
-    @Override
-    public int getPhase()
-    {
-        return Shutdown.PHASE;
-    }
-
-    @Override
-    public boolean isRunning()
-    {
-        return isRunning;
     }
 
     @Override

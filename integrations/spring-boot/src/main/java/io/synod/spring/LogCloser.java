@@ -39,7 +39,8 @@ final class LogCloser implements DisposableBean
         {
             System.getLogger("io.synod").log(Level.WARNING, "a @SynodListener method has not returned, so the " +
                 "shutdown continues without it, and its record may be delivered again; a thread dump shows the method");
-            Shutdown.closeAsync("synod", log).completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+            BackgroundLifecycle.closeAsync("synod", log)
+                .completeOnTimeout(null, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
         }
         else if (log != null)
         {

@@ -23,16 +23,14 @@ import io.synod.support.Causes;
  * Watches the {@link JdbcSink} beans, and closes them before the data source and the client. A sink cannot be
  * restarted, so it keeps running in a context that is only stopped or paused.
  */
-final class Sinks
-    implements SmartLifecycle, ApplicationContextAware, ApplicationListener<ContextClosedEvent>, MeterBinder
+final class Sinks extends BackgroundLifecycle
+    implements ApplicationContextAware, ApplicationListener<ContextClosedEvent>, MeterBinder
 {
     static final String FAILED = "failed: ";
 
     private final ConfigurableListableBeanFactory beans;
-    private final KeepAlive keepAlive = new KeepAlive("synod-sinks");
     private volatile ApplicationContext context;
     private volatile Map<String, JdbcSink> sinks = Map.of();
-    private volatile boolean isRunning;
     private volatile boolean isClosing;
 
     Sinks(final ConfigurableListableBeanFactory beans)
@@ -41,12 +39,12 @@ final class Sinks
     }
 
     @Override
-    public void setApplicationContext(final ApplicationContext own)
+    public void setApplicationContext(final ApplicationContext ownContext)
     {
-        context = own;
+        context = ownContext;
     }
 
-    /** The events of child contexts arrive here too. */
+    /** Notes that this context is closing. The events of child contexts also arrive here, and are ignored. */
     @Override
     public void onApplicationEvent(final ContextClosedEvent event)
     {
@@ -67,41 +65,14 @@ final class Sinks
     {
         // This also starts the sinks of an application with lazy initialization.
         sinks = beans.getBeansOfType(JdbcSink.class, false, true);
-        keepAlive.keepIf(!sinks.isEmpty());
-        isRunning = true;
+        onStarted("synod-sinks", !sinks.isEmpty());
     }
 
     @Override
-    public void stop()
+    CompletableFuture<Void> closeAll()
     {
-        stopAll().join();
-    }
-
-    @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback is the only result.
-    public void stop(final Runnable callback)
-    {
-        stopAll().whenComplete((done, ex) -> callback.run());
-    }
-
-    private CompletableFuture<Void> stopAll()
-    {
-        isRunning = false;
-        keepAlive.release();
         return CompletableFuture.allOf(sinks.entrySet().stream().filter(sink -> isClosing)
-            .map(sink -> Shutdown.closeAsync(sink.getKey(), sink.getValue())).toArray(CompletableFuture[]::new));
-    }
-
-    @Override
-    public boolean isRunning()
-    {
-        return isRunning;
-    }
-
-    @Override
-    public int getPhase()
-    {
-        return Shutdown.PHASE;
+            .map(sink -> closeAsync(sink.getKey(), sink.getValue())).toArray(CompletableFuture[]::new));
     }
 
     /** Describes each sink, by the name of its bean. */

@@ -10,7 +10,7 @@
  *                                           ---&gt; Sinks
  * </pre>
  *
- * May import: the API of {@code synod-node}, {@code synod-partitions}, {@code synod-jdbc} and
- * {@code synod-micrometer}, Micrometer, Jackson and Spring.
+ * May import: the API of {@code synod-node}, {@code synod-partitions}, {@code synod-jdbc} and {@code synod-micrometer},
+ * {@code io.synod.support}, Micrometer, Jackson and Spring.
  */
 package io.synod.spring;

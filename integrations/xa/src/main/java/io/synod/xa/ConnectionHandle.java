@@ -14,19 +14,14 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * The {@link Connection} that an application gets. Closing it closes its statements, but not the physical connection.
- */
+/** The application's {@link Connection}. Closing it closes its statements, but not the physical connection. */
 final class ConnectionHandle implements InvocationHandler
 {
     private static final int PRUNE_AT = 64;
 
     private final PooledConnection pooled;
     private final Runnable onClose;
-    /**
-     * The open statements. The queue is concurrent, because {@link #cancel} must not wait for a thread that is blocked
-     * in the driver.
-     */
+    /** The open statements. Not locked, because {@link #cancel} must not wait for a thread blocked in the driver. */
     private final Queue<Statement> statements = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private int created;
@@ -122,11 +117,6 @@ final class ConnectionHandle implements InvocationHandler
                 DecisionLog.LOG.log(Level.DEBUG, "cannot cancel a statement", ex);
             }
         }
-    }
-
-    boolean isClosed()
-    {
-        return isClosed.get();
     }
 
     void close()

@@ -27,10 +27,7 @@ import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 import jakarta.transaction.TransactionManager;
 
-/**
- * A bounded pool whose connections join the calling thread's transaction. Each transaction gets one physical
- * connection.
- */
+/** A bounded pool whose connections join the calling thread's transaction, which gets one physical connection. */
 final class ConnectionPool implements DataSource
 {
     private static final int DEFAULT_WAIT_SECONDS = 30;
@@ -38,11 +35,10 @@ final class ConnectionPool implements DataSource
     private final String name;
     private final XADataSource source;
     private final int size;
-    private final TransactionManager manager;
     private final Function<PooledConnection, XAResource> resourceOf;
     private final Semaphore permits;
     private final Map<Transaction, Loan> loans = new ConcurrentHashMap<>();
-    /** Guarded by itself. It also guards {@code isClosed}. */
+    /** The unused connections. The lock of this deque also guards {@code isClosed}. */
     private final Deque<PooledConnection> idle = new ArrayDeque<>();
     private boolean isClosed;
     private volatile int waitSeconds = DEFAULT_WAIT_SECONDS;
@@ -52,7 +48,6 @@ final class ConnectionPool implements DataSource
     {
         private final Transaction transaction;
         private final PooledConnection pooled;
-        private final List<ConnectionHandle> handles = new ArrayList<>();
         private boolean isOver;
 
         Loan(final Transaction transaction, final PooledConnection pooled)
@@ -67,12 +62,7 @@ final class ConnectionPool implements DataSource
             {
                 throw new SQLException("the transaction has ended, probably by its timeout", "25000");
             }
-            final ConnectionHandle handle = new ConnectionHandle(pooled, () ->
-            {
-            });
-            handles.removeIf(ConnectionHandle::isClosed);
-            handles.add(handle);
-            return handle.proxy();
+            return new ConnectionHandle(pooled, () -> {}).proxy();
         }
 
         @Override
@@ -87,7 +77,7 @@ final class ConnectionPool implements DataSource
             {
                 isOver = true;
                 loans.remove(transaction);
-                handles.forEach(ConnectionHandle::close);
+                pooled.handles.forEach(ConnectionHandle::close);
                 giveBack(pooled);
             }
         }
@@ -97,13 +87,11 @@ final class ConnectionPool implements DataSource
         final String name,
         final XADataSource source,
         final int size,
-        final TransactionManager manager,
         final Function<PooledConnection, XAResource> resourceOf)
     {
         this.name = name;
         this.source = source;
         this.size = size;
-        this.manager = manager;
         this.resourceOf = resourceOf;
         permits = new Semaphore(size, true);
     }
@@ -113,7 +101,7 @@ final class ConnectionPool implements DataSource
     {
         try
         {
-            final Transaction transaction = manager.getTransaction();
+            final Transaction transaction = Narayana.manager().getTransaction();
             if (transaction == null)
             {
                 final PooledConnection pooled = take();

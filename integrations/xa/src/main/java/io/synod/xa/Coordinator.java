@@ -20,7 +20,7 @@ import io.synod.store.Op;
 
 /**
  * Tracks the branches that this process is completing, from just before their prepare until their commit or rollback
- * has been attempted. Recovery skips these branches.
+ * has been attempted. Recovery skips these branches. A branch is a transaction's work in one resource.
  */
 final class Coordinator
 {

@@ -32,8 +32,8 @@ import io.synod.store.TxnResult;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Writes one process's commit decisions to the store. Each write is conditional on the process's owner key, so deleting
- * that key fences the process.
+ * Writes one process's commit decisions to the store. Each write is conditional on the process's owner key, which has
+ * the process's lease. Deleting that key fences the process: it can log no further decision.
  */
 final class DecisionLog
 {
@@ -44,7 +44,7 @@ final class DecisionLog
     final BranchKeys keys;
     private volatile boolean isClosed;
     /** Why the last registration failed, if the failure is permanent; otherwise null. */
-    private volatile String obstacle;
+    private volatile String registrationFailure;
 
     /** The outcome of logging a decision. */
     enum Outcome
@@ -83,7 +83,7 @@ final class DecisionLog
             try
             {
                 final Owner owner = tryToRegister(ttl, timeoutNs - (System.nanoTime() - startNs));
-                obstacle = null;
+                registrationFailure = null;
                 return owner;
             }
             catch (final ExecutionException ex)
@@ -91,7 +91,7 @@ final class DecisionLog
                 if (!(ex.getCause() instanceof UnknownOutcomeException ||
                     ex.getCause() instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE))
                 {
-                    obstacle = SynodException.failureOf(ex).filter(failure -> !failure.reason().isTransient())
+                    registrationFailure = SynodException.failureOf(ex).filter(failure -> !failure.reason().isTransient())
                         .map(failure -> XaErrors.describe(ex)).orElse(null);
                     throw ex;
                 }
@@ -102,7 +102,7 @@ final class DecisionLog
     /** Returns the result for a process that has lost its lease. It advises a retry only if one can succeed. */
     Result fenced()
     {
-        final String cause = obstacle;
+        final String cause = registrationFailure;
         return cause == null ? Result.FENCED :
             new Result(Outcome.ROLLBACK, "this process lost its lease, and cannot register again: " + cause);
     }
@@ -171,12 +171,12 @@ final class DecisionLog
             {
                 return new Result(Outcome.ROLLBACK, "the store has rejected the decision: " + XaErrors.describe(ex));
             }
-            return findOut(owner, records, revisionBefore);
+            return resolveUnknown(owner, records, revisionBefore);
         }
     }
 
     /** Deletes the owner key, after which the decision can no longer arrive, and then looks for the decision. */
-    private Result findOut(final Owner owner, final List<BranchRecord> records, final long revisionBefore)
+    private Result resolveUnknown(final Owner owner, final List<BranchRecord> records, final long revisionBefore)
     {
         owner.lease().close();
         while (true)
@@ -213,9 +213,7 @@ final class DecisionLog
             new History(id.map(KeyValue::text).orElse(""), capacity.restoredAt(), capacity.status().revision()));
     }
 
-    /**
-     * Deletes the records of branches that their owner has committed. If the request is lost, recovery deletes them.
-     */
+    /** Deletes the records of branches that their owner has committed. If this request is lost, recovery does so. */
     void forget(final List<String> ids)
     {
         if (!ids.isEmpty() && !isClosed())
@@ -242,9 +240,7 @@ final class DecisionLog
         }
     }
 
-    /**
-     * Waits for a request until it completes or this log is closed. An interrupt does not end the wait, and stays set.
-     */
+    /** Waits until a request completes or this log is closed. An interrupt does not end the wait, and stays set. */
     <T> T await(final Supplier<CompletableFuture<T>> request) throws ExecutionException
     {
         boolean wasInterrupted = Thread.interrupted();

@@ -13,7 +13,7 @@ enum Dialect
 {
     POSTGRES,
     MARIADB,
-    /** An untested database, of which only the driver's {@code XAResource} is used. */
+    /** An untested database, for which only the driver's {@code XAResource} is used. */
     OTHER;
 
     static Dialect of(final Connection connection) throws SQLException

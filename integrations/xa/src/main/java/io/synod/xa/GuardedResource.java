@@ -22,11 +22,11 @@ final class GuardedResource implements XAResource
     private final XAResource delegate;
     private final Link link;
     private final Thread enlister = Thread.currentThread();
-    /** Null unless the branch is in flight. */
+    /** The branch, from its prepare until its commit or rollback; otherwise null. */
     private Branch branch;
     private boolean isDiscarded;
 
-    /** The connection behind a resource, if it is known. */
+    /** The connection that a resource uses; {@code NONE} if it is not known. */
     interface Link
     {
         Link NONE = new Link()
@@ -291,10 +291,7 @@ final class GuardedResource implements XAResource
         return delegate.recover(flags);
     }
 
-    /**
-     * Only the same object is the same resource manager, because neither PostgreSQL nor MariaDB lets a second
-     * connection join a branch.
-     */
+    /** Compares by identity, because neither PostgreSQL nor MariaDB lets a second connection join a branch. */
     @Override
     public boolean isSameRM(final XAResource other)
     {

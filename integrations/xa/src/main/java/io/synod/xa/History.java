@@ -2,8 +2,9 @@
 package io.synod.xa;
 
 /**
- * Determines the owners for which a store has all decisions. A restore jumps to a revision that the original cluster
- * does not reach, so owners of a restored copy and owners of the original have revisions in disjoint ranges.
+ * Determines the owners (registered processes) for which a store has all decisions. A restore jumps to a revision that
+ * the original cluster does not reach, so owners of a restored copy and owners of the original have revisions in
+ * disjoint ranges.
  *
  * @param applicationId empty if the store has none.
  * @param restoredAt    the revision that the last restore jumped to, or 0.

@@ -22,23 +22,17 @@ import io.synod.store.Watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * Registers the process under a new name when its lease is lost, watches for dead processes, and purges finished
- * records.
- */
+/** Registers the process again when it loses its lease, watches for dead processes, and purges finished records. */
 final class Housekeeper implements Worker.Task
 {
-    /**
-     * How long finished records are kept, so that a stalled process can still learn the outcome of a transaction that
-     * others have finished.
-     */
+    /** How long finished records are kept, so that a stalled process can still learn its transactions' outcomes. */
     private static final long KEEP_FINISHED_MS = TimeUnit.HOURS.toMillis(1);
     /**
      * How long a record is kept if recovery could not finish its branch at once. If a commit races with the disconnect
      * of the connection that prepared the branch, MariaDB may report success and hide the branch. The branch is then
      * prepared again after a restart.
      */
-    private static final long KEEP_TROUBLED_MS = TimeUnit.DAYS.toMillis(30);
+    private static final long KEEP_AFTER_ERROR_MS = TimeUnit.DAYS.toMillis(30);
     private static final int MAX_PURGED_AT_ONCE = 50;
 
     private final Coordinator coordinator;
@@ -59,7 +53,7 @@ final class Housekeeper implements Worker.Task
         this.wakeAll = wakeAll;
     }
 
-    /** The table as last read; null before that. */
+    /** Returns the store's branch records as last read; null until the first read. */
     BranchTable table()
     {
         return table;
@@ -100,9 +94,9 @@ final class Housekeeper implements Worker.Task
     }
 
     /**
-     * Deletes old finished records. It raises {@link BranchKeys#purged}, so that a late owner learns "unknown" and
-     * never a wrong outcome. For a decision to commit, it keeps a {@link BranchKeys#committed} key, because the scan
-     * that did not list the branch may have been wrong.
+     * Deletes old finished records. It raises {@link BranchKeys#purged}, so that a stalled process that asks later gets
+     * "unknown" and never a wrong outcome. For a decision to commit, it keeps a {@link BranchKeys#committed} key,
+     * because the scan that did not list the branch may have been wrong.
      */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {
@@ -110,7 +104,7 @@ final class Housekeeper implements Worker.Task
         final List<String> old = now.records().stream()
             .filter(record -> record.state() == State.FINISHED)
             .filter(record ->
-                nowMs - record.sinceMs() > (record.detail().isEmpty() ? KEEP_FINISHED_MS : KEEP_TROUBLED_MS))
+                nowMs - record.sinceMs() > (record.detail().isEmpty() ? KEEP_FINISHED_MS : KEEP_AFTER_ERROR_MS))
             .map(BranchRecord::id).limit(MAX_PURGED_AT_ONCE).toList();
         if (!old.isEmpty())
         {

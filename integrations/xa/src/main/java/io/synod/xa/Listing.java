@@ -20,7 +20,7 @@ final class Listing
     final String database;
     private final Map<Branch, Xid> prepared = new LinkedHashMap<>();
     private final Set<String> ids = new HashSet<>();
-    /** The names of the server's other databases that hold a branch, by the branch's id. */
+    /** The names of the server's other databases in which a branch is prepared, by the branch's id. */
     private final Map<String, String> elsewhere = new LinkedHashMap<>();
 
     private Listing(final String database)

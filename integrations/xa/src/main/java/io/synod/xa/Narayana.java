@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
+import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
+import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
 import java.util.List;
 
 import javax.transaction.xa.XAResource;
@@ -29,7 +31,7 @@ final class Narayana
     /** This field and {@code isTaken} are guarded by the class's lock. */
     private static boolean isConfigured;
     private static boolean isTaken;
-    /** Kept after a close, for transactions that are still in flight. */
+    /** The coordinator of the latest {@link SynodXa}. It is kept after a close, for transactions still in flight. */
     private static volatile Coordinator current;
 
     /** Rejects the enlistment of resources that recovery would not know. */
@@ -107,7 +109,7 @@ final class Narayana
 
     private static void configure(final String name) throws CoreEnvironmentBeanException
     {
-        final DecisionStore store = new DecisionStore(() -> current);
+        final ObjectStoreAPI store = new DecisionStore(() -> current).proxy();
         try
         {
             final StoreManager unused = new StoreManager(store, store, store);

@@ -19,8 +19,8 @@ import io.synod.store.Txn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * How consumers' offsets are stored. The offset key holds a bare number, which is all that release 0.1.0 reads and
- * writes. The position key adds the log and the time. It is stale once the offset has been written without it.
+ * Reads and writes consumers' offsets, which have two keys each. The offset key contains a bare number, which is all
+ * that release 0.1.0 uses. The position key adds the log and the time, and is stale if the offset key is newer.
  */
 final class Offsets
 {
@@ -30,7 +30,7 @@ final class Offsets
     private final Store store;
     private final BranchKeys keys;
     /** For each consumer, the last restore for which a warning was logged. */
-    private final Map<String, Long> announced = new ConcurrentHashMap<>();
+    private final Map<String, Long> warnedRestores = new ConcurrentHashMap<>();
 
     Offsets(final Store store, final BranchKeys keys)
     {
@@ -93,7 +93,7 @@ final class Offsets
         {
             final Long restoredAt = capacity.restoredAt();
             final boolean mayRepeat = restoredAt != 0 && offset.map(KeyValue::revision).orElse(0L) <= restoredAt;
-            if (mayRepeat && !restoredAt.equals(announced.put(consumer, restoredAt)))
+            if (mayRepeat && !restoredAt.equals(warnedRestores.put(consumer, restoredAt)))
             {
                 DecisionLog.LOG.log(Level.WARNING, "the store was restored from a backup in which the consumer '" +
                     consumer + "' has " + offset.map(found -> "the offset " + found.text()).orElse("no offset") +

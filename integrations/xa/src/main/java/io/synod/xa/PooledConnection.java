@@ -15,13 +15,13 @@ import javax.transaction.xa.XAResource;
 /** A physical connection to a database. */
 final class PooledConnection implements GuardedResource.Link
 {
-    private static final long TRUST_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long VALIDATE_AFTER_IDLE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final int VALIDATION_SECONDS = 5;
 
     final Connection connection;
     final XAResource resource;
     final Dialect dialect;
-    /** The handles whose statements may be running. */
+    /** The application's open handles of this connection, whose statements may be running. */
     final Set<ConnectionHandle> handles = ConcurrentHashMap.newKeySet();
     private final XAConnection physical;
     private final String database;
@@ -106,7 +106,7 @@ final class PooledConnection implements GuardedResource.Link
     {
         try
         {
-            return System.nanoTime() - idleSinceNs < TRUST_NS || connection.isValid(VALIDATION_SECONDS);
+            return System.nanoTime() - idleSinceNs < VALIDATE_AFTER_IDLE_NS || connection.isValid(VALIDATION_SECONDS);
         }
         catch (final SQLException | RuntimeException ex)
         {

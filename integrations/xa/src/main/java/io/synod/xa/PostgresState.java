@@ -14,7 +14,7 @@ import java.sql.Statement;
 final class PostgresState implements GuardedResource.Link
 {
     private final Connection connection;
-    /** The driver's own connection and its getTransactionState; null with another driver. */
+    /** The PostgreSQL driver's unwrapped connection, and its getTransactionState; null with another driver. */
     private Object inner;
     private Method transactionState;
 

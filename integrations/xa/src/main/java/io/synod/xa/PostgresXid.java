@@ -7,18 +7,10 @@ import java.util.Optional;
 import javax.transaction.xa.Xid;
 
 /** An Xid from {@code pg_prepared_xacts}, where the driver stores its three parts separated by underscores. */
-final class PostgresXid implements Xid
+@SuppressWarnings("ArrayRecordComponent")
+record PostgresXid(byte[] global, byte[] qualifier) implements Xid
 {
-    private final byte[] global;
-    private final byte[] qualifier;
-
-    private PostgresXid(final byte[] global, final byte[] qualifier)
-    {
-        this.global = global;
-        this.qualifier = qualifier;
-    }
-
-    /** Empty unless the transaction is Narayana's. */
+    /** Parses the name of a prepared transaction; empty unless it is Narayana's. */
     static Optional<Xid> parse(final String gid)
     {
         final String[] parts = gid.split("_", -1);

@@ -20,13 +20,13 @@ import io.synod.branches.BranchRecord.Verdict;
 import io.synod.branches.BranchTable;
 
 /**
- * Finishes the prepared branches of one resource that their owner cannot finish. Every process does this, without a
- * lock: all reach the same verdict, and repeating a commit or a rollback is harmless.
+ * Finishes the prepared branches of one resource that their owner (the process that prepared them) cannot finish. Every
+ * process does this, without a lock: all reach the same verdict, and repeating a commit or a rollback is harmless.
  * <p>
- * The order within a round matters. The table is read after the scan, so an owner that is missing from it has been
- * fenced, and is not merely new. A record is dropped only if a scan after that read does not list its branch, because
- * MariaDB returns XAER_NOTA for a branch that is still attached to another connection. A scan proves nothing about a
- * branch that was prepared in another database.
+ * The order within a round matters. The store's {@link BranchTable} is read after the resource is scanned, so an owner
+ * that is missing from it has been fenced, and is not merely new. A record is dropped only if a scan after that read
+ * does not list its branch, because MariaDB returns XAER_NOTA for a branch that is still attached to another
+ * connection. A scan proves nothing about a branch that was prepared in another database.
  */
 final class Recovery implements Worker.Task
 {
@@ -36,9 +36,9 @@ final class Recovery implements Worker.Task
     private final Source source;
     private final long foreignAfterNs;
     private final Runnable onChange;
-    /** When each foreign branch was first listed. */
+    /** When each foreign branch (one of another application or cluster) was first listed. */
     private final Map<String, Long> foreignSinceNs = new HashMap<>();
-    /** Null if the next round must connect. */
+    /** The connected resource; null if the next round must connect. */
     private XAResource resource;
     private volatile boolean isUnreachable;
 
@@ -92,21 +92,21 @@ final class Recovery implements Worker.Task
         final Listing before = list();
         foreignSinceNs.keySet().removeIf(id -> !before.contains(id));
         final Map<Branch, Xid> prepared = before.prepared();
-        // Skip branches in flight. For any other prepared branch, this process can log no decision after the read.
+        // Skip branches in flight. For the others, this process cannot log a decision after the table is read below.
         prepared.keySet().removeIf(branch -> coordinator.isInFlight(branch.id()));
         final BranchTable table = BranchTable.read(log.store, log.keys).get();
-        prepared.keySet().removeIf(branch -> !isOurs(table, branch.owner()));
+        prepared.keySet().removeIf(branch -> !mayActFor(table, branch.owner()));
         final Map<String, BranchRecord> tried = finishAll(table, prepared, before.database);
         final List<BranchRecord> records = recordsOf(table);
         if (tried.isEmpty() && records.isEmpty())
         {
             return true;
         }
-        final Listing left = list();
+        final Listing after = list();
         boolean isDone = true;
         for (final BranchRecord record : tried.values())
         {
-            if (left.contains(record.id()) && record.state() != State.HEURISTIC)
+            if (after.contains(record.id()) && record.state() != State.HEURISTIC)
             {
                 report(table, record);
                 isDone &= record.verdict() == Verdict.UNKNOWN;
@@ -114,15 +114,15 @@ final class Recovery implements Worker.Task
         }
         for (final BranchRecord record : records)
         {
-            if (!left.contains(record.id()))
+            if (!after.contains(record.id()))
             {
-                onMissing(table, record, left, tried.containsKey(record.id()));
+                onMissing(table, record, after, tried.containsKey(record.id()));
             }
         }
         return isDone;
     }
 
-    /** Returns, by id, what to report for each branch that is still listed afterwards. */
+    /** Tries to finish the branches. Returns, by id, what to report for each one if it is still listed afterwards. */
     private Map<String, BranchRecord> finishAll(
         final BranchTable table, final Map<Branch, Xid> prepared, final String database)
         throws InterruptedException, ExecutionException
@@ -155,7 +155,7 @@ final class Recovery implements Worker.Task
     }
 
     /** Whether this process may act for an owner: for itself, and for one that has been fenced. */
-    private boolean isOurs(final BranchTable table, final String owner)
+    private boolean mayActFor(final BranchTable table, final String owner)
     {
         return !table.isLive(owner) || owner.equals(coordinator.owner().name());
     }
@@ -164,7 +164,7 @@ final class Recovery implements Worker.Task
     private List<BranchRecord> recordsOf(final BranchTable table)
     {
         return table.records().stream()
-            .filter(record -> name.equals(record.resource()) && isOurs(table, record.owner()))
+            .filter(record -> name.equals(record.resource()) && mayActFor(table, record.owner()))
             .filter(record -> record.state() != State.FINISHED && record.state() != State.HEURISTIC)
             .filter(record -> !coordinator.isInFlight(record.id()))
             .toList();
@@ -181,7 +181,7 @@ final class Recovery implements Worker.Task
         return history.isComplete(branch.owner()) ? Verdict.ROLLBACK : Verdict.UNKNOWN;
     }
 
-    /** Returns what to report if the branch is still listed afterwards. */
+    /** Commits or rolls back a branch by its record. Returns what to report if it is still listed afterwards. */
     private BranchRecord finish(final BranchRecord record, final Xid xid)
     {
         if (record.state() == State.HEURISTIC)
@@ -260,10 +260,7 @@ final class Recovery implements Worker.Task
         }
     }
 
-    /**
-     * Handles a record whose branch is not listed. The branch has ended if this database prepared it, or listed it a
-     * moment ago.
-     */
+    /** Handles a record whose branch is not listed. It has ended if this database prepared it or just listed it. */
     private void onMissing(
         final BranchTable table, final BranchRecord record, final Listing listing, final boolean wasListed)
         throws InterruptedException, ExecutionException

@@ -18,7 +18,7 @@ final class StoreResource implements XAResource
     private final List<Condition> conditions = new ArrayList<>();
     private final List<Op> ops = new ArrayList<>();
     private boolean isEnded;
-    /** Null unless the branch is in flight. */
+    /** The branch, once it is prepared; null before that, and after a rollback. */
     private Branch branch;
 
     StoreResource(final Coordinator coordinator)

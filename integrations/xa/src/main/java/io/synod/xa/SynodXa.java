@@ -62,8 +62,8 @@ import io.synod.store.Store;
 public final class SynodXa implements AutoCloseable
 {
     /**
-     * The number of lease TTLs after which a foreign branch is reported. Another running application with a similar
-     * lease finishes its branches sooner.
+     * The number of lease TTLs after which a foreign branch (one of another application or cluster) is reported. A
+     * running application with a similar lease finishes its own branches sooner.
      */
     private static final int FOREIGN_AFTER_TTLS = 3;
 
@@ -95,8 +95,7 @@ public final class SynodXa implements AutoCloseable
         builder.logs.forEach((name, target) -> relays.put(name, new Worker("synod-xa-relay-" + name,
             new Relay(coordinator, name, target, () -> relays.get(name).wake()), builder.scanIntervalNs)));
         builder.databases.forEach((name, source) -> pools.put(name, new ConnectionPool(name, source,
-            builder.maxConnections, Narayana.manager(),
-            pooled -> new GuardedResource(coordinator, name, pooled.resource, pooled))));
+            builder.maxConnections, pooled -> new GuardedResource(coordinator, name, pooled.resource, pooled))));
     }
 
     /**
@@ -232,8 +231,8 @@ public final class SynodXa implements AutoCloseable
     }
 
     /**
-     * Finds out whether a consumer's offset may have gone back in a restore of the store. The databases do not go back,
-     * so the consumer would then repeat the records that it handled after the backup. Ask before you resume.
+     * Finds out whether a restore of the store may have reset a consumer's offset. The databases keep their changes, so
+     * the consumer would then repeat the records that it handled after the backup. Ask before you resume.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
      * @return whether the store was restored, and no transaction has advanced this offset since. That includes a new

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
+import io.synod.support.Daemon;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -10,8 +11,8 @@ import io.synod.failure.Reason;
 /** A daemon thread that repeats a task: when it is woken, soon while work remains, and otherwise at an interval. */
 final class Worker
 {
-    private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long LAST_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MIN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long MAX_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long CLOSE_MS = 5000;
 
     private final Semaphore wakeUps = new Semaphore(0);
@@ -33,8 +34,7 @@ final class Worker
     {
         this.task = task;
         this.intervalNs = intervalNs;
-        thread = new Thread(this::run, name);
-        thread.setDaemon(true);
+        thread = new Daemon(name).newThread(this::run);
     }
 
     void start()
@@ -49,7 +49,7 @@ final class Worker
 
     private void run()
     {
-        long retryNs = FIRST_RETRY_NS;
+        long retryNs = MIN_RETRY_NS;
         boolean isFailing = false;
         Reason lastReason = null;
         while (!isClosed)
@@ -72,7 +72,7 @@ final class Worker
                 lastReason = reason;
             }
             await(isDone ? intervalNs : Math.min(intervalNs, retryNs));
-            retryNs = isDone ? FIRST_RETRY_NS : Math.min(2 * retryNs, LAST_RETRY_NS);
+            retryNs = isDone ? MIN_RETRY_NS : Math.min(2 * retryNs, MAX_RETRY_NS);
         }
         task.onClose();
     }
@@ -99,13 +99,6 @@ final class Worker
     /** Waits a few seconds for a stopped worker, which may be blocked in a driver. */
     void join()
     {
-        try
-        {
-            thread.join(CLOSE_MS);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.join(thread, CLOSE_MS);
     }
 }

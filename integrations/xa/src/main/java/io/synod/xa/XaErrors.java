@@ -14,9 +14,7 @@ import io.synod.failure.SynodFailure;
 /** Creates and classifies XA errors. Drivers disagree on the codes. */
 final class XaErrors
 {
-    /**
-     * PostgreSQL's undefined_object. On the connection that prepared the branch, the driver reports it as XAER_RMERR.
-     */
+    /** PostgreSQL's undefined_object, which the driver reports as XAER_RMERR on the preparing connection. */
     private static final String NO_PREPARED_TRANSACTION = "42704";
 
     private XaErrors()

@@ -10,7 +10,7 @@
  *   Recovery ---&gt; DatabaseSource ---&gt; Dialect ---&gt; Listing
  * </pre>
  *
- * May import: {@code io.synod}, {@code io.synod.failure}, {@code io.synod.store}, {@code io.synod.branches}, Narayana
- * and Micrometer.
+ * May import: {@code io.synod}, {@code io.synod.failure}, {@code io.synod.store}, {@code io.synod.branches}, {@code
+ * io.synod.support}, Narayana and Micrometer.
  */
 package io.synod.xa;
