@@ -27,10 +27,7 @@ final class AppenderLimit extends ShareLimit
         this.outboxBytes = outboxBytes;
     }
 
-    /**
-     * Whether the outbox has reached its maximum size, or the heap that is left in the node's budget after all states,
-     * including this outbox.
-     */
+    /** Whether the outbox is at its maximum size, or as large as the heap that the node's budget still has free. */
     boolean isFull()
     {
         return outboxBytes.getAsLong() >= Math.min(AtomicAppender.MAX_UNDELIVERED, share().ownLimit());
@@ -39,7 +36,7 @@ final class AppenderLimit extends ShareLimit
     @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
-        return isFull() ? new UnsafeBuffer(new byte[]{AppenderMachine.HELD_BACK}) : null;
+        return isFull() ? new UnsafeBuffer(new byte[]{AppenderMachine.OUTBOX_FULL}) : null;
     }
 
     @Override

@@ -82,6 +82,11 @@ final class AppenderLink
         return send(to -> ask(to, AppenderMachine.OFFSET, name)).thenApply(FieldReader::readLong);
     }
 
+    CompletableFuture<?> awaitSpace(final String target)
+    {
+        return send(to -> ask(to, AppenderMachine.AWAIT_SPACE, target));
+    }
+
     static CompletableFuture<FieldReader> ask(final OrderedLog appender, final int kind, final String subject)
     {
         return appender.queryAsync(

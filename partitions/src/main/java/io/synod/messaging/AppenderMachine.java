@@ -16,13 +16,14 @@ import io.synod.support.FieldWriter;
 
 /**
  * The state machine of an {@link AtomicAppender}'s log. One command checks and moves offsets, and fills the outbox. It
- * needs no prepare phase, because a target cannot refuse a command.
+ * needs no prepare phase, because a target cannot refuse a command. The leader's {@link AppenderLimit} may replace an
+ * APPEND with OUTBOX_FULL or FORBIDDEN.
  * <pre>
- *   APPEND  offsets, commands     -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
- *   HELD_BACK; replaces an APPEND -&gt; BUSY, empty target. Release 0.1.0 replies INVALID, and changes nothing either.
- *   FORBIDDEN  text; likewise     -&gt; FORBIDDEN, text
- *   OFFSET  name; a query         -&gt; DONE, value
- *   ROOM    target; a query       -&gt; DONE, once a batch for that target may no longer be BUSY
+ *   APPEND       offsets, commands -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
+ *   OUTBOX_FULL                    -&gt; BUSY, empty target. Release 0.1.0 replies INVALID, and also changes nothing.
+ *   FORBIDDEN    text              -&gt; FORBIDDEN, text
+ *   OFFSET       name; a query     -&gt; DONE, value
+ *   AWAIT_SPACE  target; a query   -&gt; DONE, once a batch for that target may no longer be BUSY
  * </pre>
  */
 final class AppenderMachine implements MessagingMachine
@@ -31,8 +32,8 @@ final class AppenderMachine implements MessagingMachine
 
     static final int APPEND = 1;
     static final int OFFSET = 2;
-    static final int ROOM = 3;
-    static final int HELD_BACK = 4;
+    static final int AWAIT_SPACE = 3;
+    static final int OUTBOX_FULL = 4;
     /** Used both as a command and as the reply to that command. */
     static final int FORBIDDEN = 5;
 
@@ -64,9 +65,9 @@ final class AppenderMachine implements MessagingMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
-        if (command.length() == 1 && command.buffer().getByte(command.offset()) == HELD_BACK)
+        if (command.length() == 1 && command.buffer().getByte(command.offset()) == OUTBOX_FULL)
         {
-            send(new FieldWriter().writeByte(BUSY).writeText(""), reply);
+            Envelope.send(new FieldWriter().writeByte(BUSY).writeText(""), reply);
             return;
         }
         if (command.length() > 0 && command.length() <= Reply.MAX_LENGTH &&
@@ -82,10 +83,10 @@ final class AppenderMachine implements MessagingMachine
         }
         catch (final IllegalArgumentException ex)
         {
-            send(new FieldWriter().writeByte(INVALID).writeText(ex.getMessage()), reply);
+            Envelope.send(new FieldWriter().writeByte(INVALID).writeText(ex.getMessage()), reply);
             return;
         }
-        send(apply(batch), reply);
+        Envelope.send(apply(batch), reply);
         countHeap();
     }
 
@@ -163,17 +164,12 @@ final class AppenderMachine implements MessagingMachine
         final String name = in.readText();
         if (kind == OFFSET)
         {
-            send(new FieldWriter().writeByte(DONE).writeLong(offsetOf(name)), reply);
+            Envelope.send(new FieldWriter().writeByte(DONE).writeLong(offsetOf(name)), reply);
         }
         else if (!outbox.isPaused() && outbox.hasRoom(name) && !limit.isFull() || !query.waitForChange())
         {
-            send(new FieldWriter().writeByte(DONE), reply);
+            Envelope.send(new FieldWriter().writeByte(DONE), reply);
         }
-    }
-
-    private static void send(final FieldWriter out, final Reply reply)
-    {
-        reply.reply(out.buffer(), 0, out.length());
     }
 
     @Override
@@ -202,15 +198,8 @@ final class AppenderMachine implements MessagingMachine
         {
             throw new IOException("the snapshot of an atomic appender is from a newer release");
         }
-        read(in, offsets);
-        read(in, sent);
+        in.readMap(offsets, FieldReader::readText, FieldReader::readLong);
+        in.readMap(sent, FieldReader::readText, FieldReader::readLong);
         countHeap();
-    }
-
-    private static void read(final FieldReader in, final Map<String, Long> numbers)
-    {
-        numbers.clear();
-        in.readAll(from -> Map.entry(from.readText(), from.readLong()))
-            .forEach(entry -> numbers.put(entry.getKey(), entry.getValue()));
     }
 }

@@ -27,7 +27,7 @@ final class Arrivals
     private final int senderId;
     /** The waiting futures, by message number. A query is in flight if and only if this map is not empty. */
     private final NavigableMap<Long, CompletableFuture<Void>> waiting = new TreeMap<>();
-    /** The handle that has served the last query; null if that query has failed. */
+    /** The target's handle, from the last query; null if that query has failed or is in flight. */
     private volatile OrderedLog log;
 
     Arrivals(final NamedLogs logs, final String target, final int targetId, final OrderedLog sender, final int senderId)
@@ -40,7 +40,7 @@ final class Arrivals
     }
 
     @SuppressWarnings("ReferenceEquality")
-    boolean serves(final int otherTargetId, final OrderedLog otherSender)
+    boolean isFor(final int otherTargetId, final OrderedLog otherSender)
     {
         return targetId == otherTargetId && sender == otherSender;
     }
@@ -109,16 +109,6 @@ final class Arrivals
         {
             ask(next);
         }
-        for (final CompletableFuture<Void> arrived : due)
-        {
-            if (failure == null)
-            {
-                arrived.complete(null);
-            }
-            else
-            {
-                arrived.completeExceptionally(failure);
-            }
-        }
+        due.forEach(failure == null ? each -> each.complete(null) : each -> each.completeExceptionally(failure));
     }
 }

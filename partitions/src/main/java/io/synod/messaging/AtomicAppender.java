@@ -38,7 +38,8 @@ import io.synod.messaging.codec.FieldReader;
  * seeks there.
  * <p>
  * An appender is a named log. A batch is committed once it is in that log, whose leader then delivers the commands,
- * whoever crashes. Readers never see an aborted command, but may see one log's command before another's.
+ * even if the client or a member crashes. Readers never see an aborted command, but may see one log's command before
+ * another's.
  * <p>
  * <b>Targets</b> must be created with {@link #targetOptions}; they also accept ordinary appends. Readers need no
  * change, but must have {@code synod-partitions} on their class path. The sequences that they see may have gaps.
@@ -51,10 +52,7 @@ import io.synod.messaging.codec.FieldReader;
  */
 public final class AtomicAppender
 {
-    /**
-     * The total size of undelivered commands above which batches wait: 32 MiB, or less if the leader's heap is nearly
-     * full.
-     */
+    /** The total size of undelivered commands above which batches wait: 32 MiB, or less if heap is short. */
     public static final int MAX_UNDELIVERED = 32 << 20;
 
     private final NamedLogs logs;
@@ -114,9 +112,9 @@ public final class AtomicAppender
 
     /**
      * Returns a handler for one subscription to a target. It passes on ordinary commands, and those of atomic appends
-     * without their envelopes and duplicates. At the first of these it waits for a query, for at most 30 seconds;
-     * if that fails, the subscription's poll throws {@link SynodException} and can be repeated. The subscriptions of
-     * clients and nodes do this automatically, and doing it twice is harmless.
+     * without their envelopes and duplicates. At the first command of an atomic append, it waits for a query, for at
+     * most 30 seconds; if that fails, the subscription's poll throws {@link SynodException} and can be repeated. The
+     * subscriptions of clients and nodes do this automatically, and doing it twice is harmless.
      *
      * @param target  the log that is subscribed to.
      * @param handler receives the commands.
@@ -138,8 +136,8 @@ public final class AtomicAppender
      *
      * @param batch the batch, which may be changed once this method returns.
      * @return true once all commands are in their logs; false if an offset did not have the expected value, in which
-     *         case nothing has changed. After a failure that is not {@linkplain SynodException#isRetrySafe safe to
-     *         retry}, the batch may be committed; one that moves an offset can be repeated all the same.
+     *     case nothing has changed. After a failure that is not {@linkplain SynodException#isRetrySafe safe to retry},
+     *     the batch may be committed; a batch that moves an offset is still safe to repeat.
      */
     public CompletableFuture<Boolean> append(final AtomicBatch batch)
     {
@@ -168,7 +166,7 @@ public final class AtomicAppender
                     case AppenderMachine.DONE -> awaitAll(sent.getKey(), reply, ids);
                     case AppenderMachine.CONFLICT -> CompletableFuture.completedFuture(false);
                     case AppenderMachine.BUSY ->
-                        awaitRoom(reply.readText()).thenCompose(room -> submit(command, targets));
+                        link.awaitSpace(reply.readText()).thenCompose(ready -> submit(command, targets));
                     case AppenderMachine.FORBIDDEN ->
                         CompletableFuture.failedFuture(new SynodException(Reason.NOT_PERMITTED, reply.readText()));
                     default -> CompletableFuture.failedFuture(new SynodException(Reason.REJECTED, reply.readText()));
@@ -176,17 +174,12 @@ public final class AtomicAppender
             }));
     }
 
-    private CompletableFuture<?> awaitRoom(final String target)
-    {
-        return link.send(log -> AppenderLink.ask(log, AppenderMachine.ROOM, target));
-    }
-
     private CompletableFuture<Boolean> awaitAll(
         final OrderedLog sender, final FieldReader reply, final Map<String, Integer> ids)
     {
         final int senderId = reply.readInt();
         return CompletableFuture.allOf(reply.readAll(in -> arrivals.compute(in.readText(), (target, known) ->
-            known != null && known.serves(ids.get(target), sender) ? known :
+            known != null && known.isFor(ids.get(target), sender) ? known :
             new Arrivals(logs, target, ids.get(target), sender, senderId)).await(in.readLong()))
             .toArray(CompletableFuture<?>[]::new)).handle((arrived, failure) ->
             {

@@ -116,8 +116,8 @@ public final class AtomicBatch
     }
 
     /**
-     * Completes an expected position that was given as a bare sequence with the log id and time that are stored, so
-     * that only the sequence is compared. An offset that was never moved is at sequence 1.
+     * For a position that is expected as a bare sequence, also expects the stored log id and time, so that only the
+     * sequence can differ. An offset that was never moved is at sequence 1.
      */
     void expect(final String name, final StoredPosition stored)
     {

@@ -17,9 +17,9 @@ import io.synod.failure.Reason;
  * Finds a point in each of several logs such that the logs, restored to those points, neither lose nor repeat a
  * message between them. Backups use it.
  * <p>
- * It pauses the outboxes of the logs, has the caller note the last sequence of each log, and resumes them. Messages
- * that are on their way belong to the cut, and are delivered after a restore. If the caller dies, the pause ends after
- * two seconds. The caller needs the right {@code administer}.
+ * It pauses the outboxes of the logs, lets the caller record the last sequence of each log, and resumes them. Messages
+ * in flight belong to the cut, and are delivered after a restore. If the caller dies, the pause ends after two seconds.
+ * The caller needs the right {@code administer}.
  */
 public final class ConsistentCut
 {
@@ -33,7 +33,7 @@ public final class ConsistentCut
      * @param logs    all logs that {@linkplain Messaging#hasOutbox have an outbox}, and no others.
      * @param token   any number except 0 that no other cut uses, such as a random one.
      * @param atPause is called once all logs are paused. It must find the last decided sequence of each log.
-     * @param <T>     the type of what the caller notes.
+     * @param <T> the type of the result of {@code atPause}.
      * @return the result of {@code atPause}. The future fails with {@link Reason#BACK_PRESSURED} if another cut is
      *         being taken, or if this one took too long; try again then. It waits for logs that have no leader.
      */
@@ -49,13 +49,13 @@ public final class ConsistentCut
             throw new IllegalArgumentException("token must not be 0");
         }
         final List<OrderedLog> all = List.copyOf(logs);
-        return submitToAll(all, Envelope.HOLD, token, "another consistent cut is being taken: try again")
-            .thenCompose(held -> atPause.get())
-            .handle((noted, failure) ->
+        return submitToAll(all, Envelope.PAUSE, token, "another consistent cut is being taken: try again")
+            .thenCompose(paused -> atPause.get())
+            .handle((result, failure) ->
                 submitToAll(all, Envelope.RELEASE, token, "the pause for a consistent cut has expired: try again")
-                    .handle((released, late) -> failure == null && late == null ?
-                        CompletableFuture.completedFuture(noted) :
-                        CompletableFuture.<T>failedFuture(failure == null ? late : failure))
+                    .handle((released, releaseFailure) -> failure == null && releaseFailure == null ?
+                        CompletableFuture.completedFuture(result) :
+                        CompletableFuture.<T>failedFuture(failure == null ? releaseFailure : failure))
                     .thenCompose(Function.identity()))
             .thenCompose(Function.identity());
     }

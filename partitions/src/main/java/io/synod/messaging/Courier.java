@@ -12,7 +12,8 @@ import io.synod.MachineContext;
 
 /**
  * Delivers a replica's outbox to the targets while the replica leads, as an ordinary client. Safety does not depend on
- * it: the outbox holds only decided messages and the targets drop duplicates, so two couriers may send at once.
+ * the courier: the outbox contains only decided messages and the targets drop duplicates, so two couriers may send at
+ * once.
  * <p>
  * It runs on a {@link CourierExecutor}, and has no timer while the outbox is empty.
  */
@@ -20,11 +21,11 @@ final class Courier
 {
     /** The interval at which the courier checks for leadership, retries, and acknowledges deliveries in its own log. */
     static final long TICK_MS = 25;
-    /** All replicas must apply an acknowledgement, so small deliveries are acknowledged only after this many ticks. */
-    private static final int TICKS_PER_REPORT = 8;
+    /** The ticks between acknowledgements of small deliveries, which are costly because all replicas apply them. */
+    private static final int TICKS_PER_ACKNOWLEDGEMENT = 8;
     /**
-     * Sending iterates over all links. With more links than this, the state machine's thread no longer sends after each
-     * command; the background thread sends once for many commands.
+     * The most links for which the state machine's thread sends after each command. Sending iterates over all links, so
+     * with more of them, the background thread sends once for many commands.
      */
     private static final int MAX_LINKS_AT_ONCE = 64;
     private static final long DISCARD_ALARM_MS = 60_000;
@@ -141,7 +142,7 @@ final class Courier
         updateLinks();
         links.values().forEach(CourierLink::tick);
         alarm = links.values().stream().map(CourierLink::alarm).filter(Objects::nonNull).findFirst().orElse(null);
-        if (++ticks % TICKS_PER_REPORT == 0 || links.values().stream().anyMatch(CourierLink::hasSentMuch))
+        if (++ticks % TICKS_PER_ACKNOWLEDGEMENT == 0 || links.values().stream().anyMatch(CourierLink::hasSentMuch))
         {
             acknowledge();
         }

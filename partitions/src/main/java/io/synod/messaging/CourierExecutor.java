@@ -11,7 +11,7 @@ import io.synod.MachineContext;
 
 /**
  * Runs a courier's tasks one at a time. A task runs on the calling thread if no other is running, which saves a thread
- * handoff for each message and each response. A caller never waits: only the background thread does.
+ * handoff for each message and each response. Otherwise it goes to the background thread, so a caller never waits.
  */
 final class CourierExecutor implements Executor
 {

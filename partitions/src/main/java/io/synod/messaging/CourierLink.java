@@ -34,10 +34,7 @@ final class CourierLink
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
     private static final long LOOKUP_TICKS = 10_000 / Courier.TICK_MS;
-    /**
-     * The delay before messages are discarded. It gives an operator time to recreate a dropped target, as 'synod topic
-     * repair' does.
-     */
+    /** The delay before messages are discarded, in which an operator can recreate a dropped target. */
     private static final long DISCARD_TICKS = 300_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
@@ -48,9 +45,9 @@ final class CourierLink
     private final OutboxQueue queue;
     private final int batchLength;
     private final int maxInFlight;
-    /** Null until the target has responded. */
+    /** The target's log; null until it has responded to the first query. */
     private OrderedLog target;
-    /** The last message that was sent; null if there is no target. */
+    /** The last message that was sent; null while {@link #target} is null. */
     private OutboxQueue.Item sent;
     private long delivered;
     /** The bytes sent since the last acknowledgement. */
@@ -87,7 +84,7 @@ final class CourierLink
         stalledTicks = delivered() < queue.releasedThrough() ? stalledTicks + 1 : 0;
         missingSinceTicks = stalledTicks < LOOKUP_TICKS ? 0 : missingSinceTicks;
         pauseTicks = Math.max(0, pauseTicks - 1);
-        // Other senders may address a log before it is created.
+        // Unlike an appender, an ordinary sender may address a log before that log is created.
         final boolean hasExisted = isAppender || wasConnected || delivered() > 0;
         if (hasExisted && !isLookingUp && stalledTicks >= LOOKUP_TICKS && stalledTicks % MAX_PAUSE_TICKS == 0)
         {
@@ -112,9 +109,9 @@ final class CourierLink
                 return;
             }
             missingSinceTicks = found.isPresent() ? 0 : missingSinceTicks == 0 ? stalledTicks : missingSinceTicks;
-            final boolean isHopeless =
+            final boolean mustDiscard =
                 found.isPresent() ? !isReceiver(found) : stalledTicks - missingSinceTicks >= DISCARD_TICKS;
-            if (isHopeless && through > delivered())
+            if (mustDiscard && through > delivered())
             {
                 onDiscarded.accept(through - delivered() + " messages to log " + queue.target + " were discarded, " +
                     "because " + (found.isEmpty() ? "it was dropped" : "the log of that name does not accept them"));
@@ -220,12 +217,12 @@ final class CourierLink
 
     private <T> void request(final Supplier<CompletableFuture<T>> request, final Consumer<T> onResult)
     {
-        final int itsRound = round;
+        final int requestRound = round;
         inFlight++;
         final CompletableFuture<T> response = CompletableFuture.completedFuture(request).thenCompose(Supplier::get);
         executor.whenComplete(response, (result, failure) ->
         {
-            if (itsRound != round)
+            if (requestRound != round)
             {
                 return;
             }

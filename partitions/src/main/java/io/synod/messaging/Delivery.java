@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging;
 
-import java.util.List;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.messaging.codec.FieldReader;
@@ -15,26 +13,21 @@ import io.synod.messaging.codec.MalformedException;
 @SuppressWarnings("ArrayRecordComponent")
 record Delivery(int senderId, String sender, long acknowledged, long number, byte[] command)
 {
-    /** Returns null if the envelope is anything else. */
+    /** Decodes an envelope; null if it is not a well-formed delivery of a single command. */
     static Delivery read(final DirectBuffer buffer, final int offset, final int length)
     {
         try
         {
             final FieldReader in = Envelope.open(buffer, offset, length);
             FieldReader.require(in.readByte() == Envelope.DELIVER, "not a delivery");
-            return new Delivery(
-                in.readInt(), in.readText(), in.readLong(), in.readLong(), only(in.readAll(FieldReader::readBytes)));
+            final Batch batch = Batch.read(in);
+            return batch.messages().size() != 1 ? null : new Delivery(
+                batch.senderId(), batch.sender(), batch.acknowledged(), batch.firstNumber(), batch.messages().get(0));
         }
         catch (final MalformedException ex)
         {
             return null;
         }
-    }
-
-    private static byte[] only(final List<byte[]> messages)
-    {
-        FieldReader.require(messages.size() == 1, "not a single command");
-        return messages.get(0);
     }
 
     /**

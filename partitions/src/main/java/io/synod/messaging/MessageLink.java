@@ -25,7 +25,7 @@ import io.synod.recovery.copy.LogCopy;
 @Internal
 public final class MessageLink
 {
-    /** Null if the target has no copy, or accepts no messages. */
+    /** The copy of the receiving log; null if it has no copy, or accepts no messages. */
     final LogCopy target;
     /** The sender's messages that are in its outbox, or that the target lacks, as far as they can be read. */
     final NavigableMap<Long, byte[]> sentMessages = new TreeMap<>();

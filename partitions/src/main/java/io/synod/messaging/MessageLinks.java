@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.synod.LogPosition;
@@ -32,11 +33,12 @@ public final class MessageLinks
 {
     /** The approximate heap overhead of a retained message. */
     private static final int OVERHEAD = 160;
+    private static final ReplayedLog.AppliedHandler IGNORE = (batch, number, message, sequence) -> {};
 
     private final Map<Integer, LogCopy> byId = new TreeMap<>();
     private final Map<String, LogCopy> receivers = new TreeMap<>();
     private final Map<LogCopy, ReplayedLog> scanned = new HashMap<>();
-    private final Map<LogCopy, MessagingWrapper> hosts = new LinkedHashMap<>();
+    private final Map<LogCopy, MessagingWrapper> wrappers = new LinkedHashMap<>();
     private final List<MessageLink> links = new ArrayList<>();
 
     /** The heap left for retained messages. Messages that do not fit are reported as unreadable. */
@@ -49,10 +51,9 @@ public final class MessageLinks
         final Consumer<Finding> report)
     {
         copies.forEach(copy -> byId.put(copy.id(), copy));
-        copies.stream().filter(ReplayedLog::isReceiver).forEach(copy -> receivers.put(copy.name(), copy));
-        receivers.values().forEach(copy -> scanned.put(copy, ReplayedLog.scan(copy, new ReplayedLog.Listener()
-        {
-        })));
+        copies.stream().filter(copy -> Messaging.hasOutbox(copy.options()) || AtomicAppender.isTarget(copy.options()))
+            .forEach(copy -> receivers.put(copy.name(), copy));
+        receivers.values().forEach(copy -> scanned.put(copy, ReplayedLog.scan(copy, IGNORE)));
         receivers.values().stream().filter(copy -> Messaging.hasOutbox(copy.options()))
             .forEach(copy -> addLinksOf(copy, kinds.get(copy.options().machine().orElseThrow()), report));
         final Map<LogCopy, Map<Integer, MessageLink>> ahead = new LinkedHashMap<>();
@@ -70,21 +71,17 @@ public final class MessageLinks
     /** Returns the state machine at the end of a copy; empty if the log has no outbox, or cannot be replayed. */
     public Optional<MessagingMachine> machineOf(final LogCopy copy)
     {
-        return Optional.ofNullable(hosts.get(copy)).map(MessagingWrapper::machine);
+        return Optional.ofNullable(wrappers.get(copy)).map(wrapper -> wrapper.machine);
     }
 
     /** Calls {@code messages} with each message from a sender that a copy has applied since its snapshot. */
     public static void forEachApplied(final LogCopy copy, final String sender, final Consumer<byte[]> messages)
     {
-        ReplayedLog.scan(copy, new ReplayedLog.Listener()
+        ReplayedLog.scan(copy, (batch, number, message, sequence) ->
         {
-            @Override
-            public void onApplied(final Batch batch, final long number, final long sequence)
+            if (batch.sender().equals(sender))
             {
-                if (batch.sender().equals(sender))
-                {
-                    messages.accept(batch.messages().get((int)(number - batch.firstNumber())));
-                }
+                messages.accept(message);
             }
         });
     }
@@ -97,23 +94,23 @@ public final class MessageLinks
 
     private void addLinksOf(final LogCopy sender, final MachineKind kind, final Consumer<Finding> report)
     {
-        final Map<String, MessageLink> own = new TreeMap<>();
+        final Map<String, MessageLink> byTarget = new TreeMap<>();
         ReplayedLog replayed = scanned.get(sender);
         try
         {
-            replayed = replay(sender, kind, own);
-            hosts.put(sender, replayed.host);
+            replayed = replay(sender, kind, byTarget);
+            wrappers.put(sender, replayed.wrapper);
         }
         catch (final RuntimeException ex)
         {
             report.accept(new Finding(Finding.Kind.UNCHECKED, sender.name(), "the state machine of log " +
                 sender.name() + " cannot be replayed, so only the numbers of its messages are checked: " +
                 ex.getMessage()));
-            own.clear();
+            byTarget.clear();
         }
-        for (final OutboxQueue queue : replayed.host.outbox().queues())
+        for (final OutboxQueue queue : replayed.wrapper.outbox.queues())
         {
-            final MessageLink link = linkOf(sender, queue.target, own);
+            final MessageLink link = linkOf(sender, queue.target, byTarget);
             link.acknowledged = queue.head().number;
             link.sent = queue.lastNumber();
             for (OutboxQueue.Item item = queue.head().next; item != null; item = item.next)
@@ -121,15 +118,15 @@ public final class MessageLinks
                 link.sentMessages.put(item.number, item.message);
             }
         }
-        if (!hosts.containsKey(sender))
+        if (!wrappers.containsKey(sender))
         {
-            replayed.acknowledged.forEach((target, number) -> acknowledge(linkOf(sender, target, own), number));
+            replayed.acknowledged.forEach((target, number) -> acknowledge(linkOf(sender, target, byTarget), number));
         }
-        receivers.values().stream().filter(target -> scanned.get(target).received().containsKey(sender.id()))
-            .forEach(target -> linkOf(sender, target.name(), own));
-        for (final MessageLink link : own.values())
+        receivers.values().stream().filter(target -> scanned.get(target).received.containsKey(sender.id()))
+            .forEach(target -> linkOf(sender, target.name(), byTarget));
+        for (final MessageLink link : byTarget.values())
         {
-            link.isExact = hosts.containsKey(sender);
+            link.isExact = wrappers.containsKey(sender);
             link.received = link.target == null ? link.acknowledged : link.received;
             links.add(link);
         }
@@ -142,7 +139,7 @@ public final class MessageLinks
         link.sentMessages.clear();
     }
 
-    private ReplayedLog replay(final LogCopy sender, final MachineKind kind, final Map<String, MessageLink> own)
+    private ReplayedLog replay(final LogCopy sender, final MachineKind kind, final Map<String, MessageLink> byTarget)
     {
         final ReplicatedStateMachine machine = kind == null ? null : kind.create(new OfflineContext(sender));
         if (!(machine instanceof MessagingWrapper))
@@ -150,50 +147,36 @@ public final class MessageLinks
             throw new IllegalStateException("the kind " + sender.options().machine().orElseThrow() + (kind == null ?
                 " is not a service provider on the class path" : " wraps the result of Messaging.host"));
         }
-        return ReplayedLog.replay(sender, machine, new ReplayedLog.Listener()
+        final BiConsumer<String, OutboxQueue.Item> keepIfMissed = (target, item) ->
         {
-            @Override
-            public void onAcknowledged(final String target, final OutboxQueue.Item item)
+            final MessageLink link = linkOf(sender, target, byTarget);
+            if (link.target != null && item.number > link.received && fits(item.message))
             {
-                final MessageLink link = linkOf(sender, target, own);
-                if (link.target != null && item.number > link.received && fits(item.message))
-                {
-                    link.sentMessages.put(item.number, item.message);
-                }
+                link.sentMessages.put(item.number, item.message);
             }
-
-            @Override
-            public void onRenumbered(final String target)
-            {
-                own.remove(target);
-            }
-        });
+        };
+        return new ReplayedLog(sender, machine, IGNORE, keepIfMissed, byTarget::remove);
     }
 
-    private MessageLink linkOf(final LogCopy sender, final String target, final Map<String, MessageLink> own)
+    private MessageLink linkOf(final LogCopy sender, final String target, final Map<String, MessageLink> byTarget)
     {
-        return own.computeIfAbsent(target, name ->
+        return byTarget.computeIfAbsent(target, name ->
         {
             final MessageLink link = new MessageLink(sender, name, receivers.get(name));
-            link.received = link.target == null ? 0 : scanned.get(link.target).received().getOrDefault(sender.id(), 0L);
+            link.received = link.target == null ? 0 : scanned.get(link.target).received.getOrDefault(sender.id(), 0L);
             return link;
         });
     }
 
     private void readApplied(final LogCopy target, final Map<Integer, MessageLink> bySender)
     {
-        ReplayedLog.scan(target, new ReplayedLog.Listener()
+        ReplayedLog.scan(target, (batch, number, message, sequence) ->
         {
-            @Override
-            public void onApplied(final Batch batch, final long number, final long sequence)
+            final MessageLink link = bySender.get(batch.senderId());
+            if (link != null && number > link.acknowledged && fits(message))
             {
-                final MessageLink link = bySender.get(batch.senderId());
-                final byte[] message = batch.messages().get((int)(number - batch.firstNumber()));
-                if (link != null && number > link.acknowledged && fits(message))
-                {
-                    link.appliedMessages.put(number, message);
-                    link.appliedSequences.put(number, sequence);
-                }
+                link.appliedMessages.put(number, message);
+                link.appliedSequences.put(number, sequence);
             }
         });
     }
@@ -207,14 +190,14 @@ public final class MessageLinks
     /** Moves each position of an atomic appender that lies beyond the end of its log back to that end. */
     public void repairPositions(final Consumer<Finding> report)
     {
-        hosts.forEach((copy, host) ->
+        wrappers.forEach((copy, wrapper) ->
         {
-            if (host.machine() instanceof AppenderMachine appender)
+            if (wrapper.machine instanceof AppenderMachine appender)
             {
-                if (host.outbox().isPaused())
+                if (wrapper.outbox.isPaused())
                 {
                     // A backup was taking its cut, during which an appender rejects batches.
-                    copy.append(Envelope.begin(Envelope.RELEASE).writeLong(host.outbox().pausedBy()).toBytes());
+                    copy.append(Envelope.begin(Envelope.RELEASE).writeLong(wrapper.outbox.pausedBy()).toBytes());
                 }
                 appender.positions().forEach((name, position) -> repairPosition(copy, name, position, report));
             }

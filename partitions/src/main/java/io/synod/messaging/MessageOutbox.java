@@ -2,7 +2,7 @@
 package io.synod.messaging;
 
 /**
- * Holds the messages of a {@link MessagingMachine} until their targets have them. The outbox is replicated state, and
+ * Stores the messages of a {@link MessagingMachine} until their targets have them. The outbox is replicated state, and
  * Synod includes it in snapshots. Send only while the state machine applies a command, a message or a timer.
  * <p>
  * The outbox is bounded in this way: start new work with {@link #offer}, or after checking {@link #hasRoom}, and reject

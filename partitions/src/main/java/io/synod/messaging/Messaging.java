@@ -14,7 +14,7 @@ import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * Hosts state machines that send messages to other named logs, exactly once and in order, whichever members crash.
+ * Runs state machines that send messages to other named logs, exactly once and in order, whichever members crash.
  * Register the kind on every member, and create logs with it:
  * <pre>{@code
  * MachineKind accounts = Messaging.kind("account", (context, outbox) -> new Account(outbox));
@@ -127,6 +127,6 @@ public final class Messaging
      */
     public static boolean isReserved(final DirectBuffer buffer, final int offset, final int length)
     {
-        return Envelope.isOne(buffer, offset, length);
+        return Envelope.isEnvelope(buffer, offset, length);
     }
 }

@@ -75,7 +75,8 @@ record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<Strin
     @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
-        return inner == null || Envelope.isOne(buffer, offset, length) ? null : inner.refusalOf(buffer, offset, length);
+        return inner == null || Envelope.isEnvelope(buffer, offset, length) ? null :
+            inner.refusalOf(buffer, offset, length);
     }
 
     @Override
@@ -86,14 +87,14 @@ record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<Strin
         final int length,
         final Consumer<String> refusals)
     {
-        if (!Envelope.isOne(request, offset, length))
+        if (!Envelope.isEnvelope(request, offset, length))
         {
             return inner == null ? StateLimit.super.authorize(caller, request, offset, length, refusals) :
                 inner.authorize(caller, request, offset, length, refusals);
         }
         final int kind = request.getByte(offset + Long.BYTES);
-        if (kind == Envelope.ARRIVED || kind == Envelope.COUNTS ||
-            caller.mayAdminister() && (kind == Envelope.HOLD || kind == Envelope.RELEASE || kind == Envelope.RECEIVED))
+        if (kind == Envelope.ARRIVED || kind == Envelope.IS_VALID ||
+            caller.mayAdminister() && (kind == Envelope.PAUSE || kind == Envelope.RELEASE || kind == Envelope.RECEIVED))
         {
             return request;
         }
@@ -109,7 +110,7 @@ record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<Strin
         final int length,
         final Consumer<String> refusals)
     {
-        return inner == null || Envelope.isOne(command, offset, length) ? command :
+        return inner == null || Envelope.isEnvelope(command, offset, length) ? command :
             inner.authorizeTargets(targets, command, offset, length, refusals);
     }
 

@@ -42,6 +42,6 @@ public interface MessagingMachine extends ReplicatedStateMachine
     @Internal
     default void onSequence(final long sequence)
     {
-        // Few state machines need to know where in the log a message is.
+        // Few state machines need the sequence of a message.
     }
 }

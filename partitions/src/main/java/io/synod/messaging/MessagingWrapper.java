@@ -26,11 +26,12 @@ final class MessagingWrapper implements ReplicatedStateMachine
     private static final int MAX_SHORT_LENGTH = 2048;
     private static final int MAX_SHORT_MESSAGES = 8;
 
-    private final int logId;
-    private final OutboxState outbox = new OutboxState();
+    final MessagingMachine machine;
+    final OutboxState outbox = new OutboxState();
     /** The number of the last message applied, by the id of the sending log. Ids are never reused. */
-    private final Map<Integer, Long> received = new TreeMap<>();
-    private final MessagingMachine machine;
+    final Map<Integer, Long> received = new TreeMap<>();
+
+    private final int logId;
     private final Courier courier;
     private final StateLimit limit;
 
@@ -44,21 +45,6 @@ final class MessagingWrapper implements ReplicatedStateMachine
         context.onClose(courier::close);
     }
 
-    MessagingMachine machine()
-    {
-        return machine;
-    }
-
-    OutboxState outbox()
-    {
-        return outbox;
-    }
-
-    Map<Integer, Long> received()
-    {
-        return received;
-    }
-
     @Override
     public void onStart(final Timers timers)
     {
@@ -70,11 +56,10 @@ final class MessagingWrapper implements ReplicatedStateMachine
     {
         outbox.beginStep(command.timeNs());
         machine.onSequence(command.sequence());
-        if (Envelope.isOne(command.buffer(), command.offset(), command.length()))
+        if (Envelope.isEnvelope(command.buffer(), command.offset(), command.length()))
         {
-            final FieldWriter out = apply(
-                Envelope.open(command.buffer(), command.offset(), command.length()), command.timeNs());
-            reply.reply(out.buffer(), 0, out.length());
+            final FieldReader in = Envelope.open(command.buffer(), command.offset(), command.length());
+            Envelope.send(apply(in, command.timeNs()), reply);
         }
         else
         {
@@ -98,10 +83,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
         return Envelope.begin(Envelope.RESULT).writeLong(step.getAsLong());
     }
 
-    /**
-     * Returns the action that applies a command. The whole command is decoded first, so that a malformed one changes
-     * nothing.
-     */
+    /** Decodes a whole command, and returns the action that applies it. So a malformed command changes nothing. */
     private LongSupplier decode(final FieldReader in, final long timeNs)
     {
         final int kind = in.readByte();
@@ -117,10 +99,10 @@ final class MessagingWrapper implements ReplicatedStateMachine
                 in.readAll(from -> Map.entry(from.readText(), from.readLong()));
             return () -> acknowledge(senderId, numbers);
         }
-        if (kind == Envelope.HOLD || kind == Envelope.RELEASE)
+        if (kind == Envelope.PAUSE || kind == Envelope.RELEASE)
         {
             final long token = in.readLong();
-            return () -> (kind == Envelope.HOLD ? outbox.pause(token, timeNs) : outbox.release(token)) ? 1 : 0;
+            return () -> (kind == Envelope.PAUSE ? outbox.pause(token, timeNs) : outbox.release(token)) ? 1 : 0;
         }
         if (kind == Envelope.RENUMBER || kind == Envelope.INJECT)
         {
@@ -193,7 +175,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
     @Override
     public boolean isShort(final Command command)
     {
-        if (!Envelope.isOne(command.buffer(), command.offset(), command.length()))
+        if (!Envelope.isEnvelope(command.buffer(), command.offset(), command.length()))
         {
             return machine.isShort(command);
         }
@@ -226,13 +208,12 @@ final class MessagingWrapper implements ReplicatedStateMachine
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
-        if (!Envelope.isOne(query.buffer(), query.offset(), query.length()))
+        if (!Envelope.isEnvelope(query.buffer(), query.offset(), query.length()))
         {
             machine.onQuery(query, reply);
             return;
         }
-        final FieldWriter out = answer(Envelope.open(query.buffer(), query.offset(), query.length()));
-        reply.reply(out.buffer(), 0, out.length());
+        Envelope.send(answer(Envelope.open(query.buffer(), query.offset(), query.length())), reply);
     }
 
     private FieldWriter answer(final FieldReader in)
@@ -288,9 +269,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
         {
             throw new IOException("the snapshot's outbox is from a newer release, or the log had no messaging");
         }
-        received.clear();
-        own.readAll(from -> Map.entry(from.readInt(), from.readLong()))
-            .forEach(entry -> received.put(entry.getKey(), entry.getValue()));
+        own.readMap(received, FieldReader::readInt, FieldReader::readLong);
         outbox.read(own);
         machine.restore(in);
         courier.wake();

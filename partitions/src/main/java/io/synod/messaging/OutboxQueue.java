@@ -32,9 +32,7 @@ final class OutboxQueue
     final String target;
     /** The last acknowledged message, which is no longer part of the queue. */
     private volatile Item head;
-    /**
-     * The last number that the courier may send. It is below the last message's number only while the outbox is paused.
-     */
+    /** The last number that the courier may send. It lags behind the last message only while the outbox is paused. */
     private volatile long releasedThrough;
     private Item tail;
     private long bytes;

@@ -27,7 +27,7 @@ final class OutboxState implements MessageOutbox
     private long pausedUntilNs;
     private long digest;
     private boolean isApplying;
-    private boolean hasNews;
+    private boolean hasCourierWork;
 
     static boolean isName(final String target)
     {
@@ -56,12 +56,12 @@ final class OutboxState implements MessageOutbox
         final OutboxQueue queue = queueOf(target);
         final long before = queue.bytes();
         queue.add(message.clone());
-        count(queue.bytes() - before);
+        addBytes(queue.bytes() - before);
         digest = digest * 31 + target.hashCode() + message.length;
         if (!isPaused())
         {
             queue.release();
-            hasNews = true;
+            hasCourierWork = true;
         }
     }
 
@@ -87,7 +87,7 @@ final class OutboxState implements MessageOutbox
         return pausedBy != NOT_PAUSED;
     }
 
-    /** Any thread may call this. */
+    /** Returns the queues of all targets. Any thread may call this. */
     List<OutboxQueue> queues()
     {
         return queues;
@@ -99,9 +99,9 @@ final class OutboxState implements MessageOutbox
         return bytes;
     }
 
-    /** Only the state machine's thread writes this field, so the update need not be atomic. */
+    /** Only the state machine's thread writes {@link #bytes}, so the update need not be atomic. */
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    private void count(final long more)
+    private void addBytes(final long more)
     {
         bytes += more;
     }
@@ -118,10 +118,10 @@ final class OutboxState implements MessageOutbox
     /** Returns whether the courier has new work. */
     boolean endStep()
     {
-        final boolean hadNews = hasNews;
+        final boolean hadCourierWork = hasCourierWork;
         isApplying = false;
-        hasNews = false;
-        return hadNews;
+        hasCourierWork = false;
+        return hadCourierWork;
     }
 
     /**
@@ -135,7 +135,7 @@ final class OutboxState implements MessageOutbox
         {
             final long before = queue.bytes();
             queue.acknowledge(through);
-            count(queue.bytes() - before);
+            addBytes(queue.bytes() - before);
         }
     }
 
@@ -156,11 +156,11 @@ final class OutboxState implements MessageOutbox
         }
         byTarget.put(target, queue);
         queues = List.copyOf(byTarget.values());
-        count(queue.bytes() - old.bytes());
+        addBytes(queue.bytes() - old.bytes());
         if (!isPaused())
         {
             queue.release();
-            hasNews = true;
+            hasCourierWork = true;
         }
         return queue.lastNumber();
     }
@@ -184,7 +184,7 @@ final class OutboxState implements MessageOutbox
         }
         pausedBy = token;
         pausedUntilNs = timeNs + PAUSE_NS;
-        hasNews = true;
+        hasCourierWork = true;
         return true;
     }
 
@@ -202,7 +202,7 @@ final class OutboxState implements MessageOutbox
     {
         pausedBy = NOT_PAUSED;
         queues.forEach(OutboxQueue::release);
-        hasNews = true;
+        hasCourierWork = true;
     }
 
     long digest()

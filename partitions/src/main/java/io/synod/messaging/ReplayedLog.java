@@ -6,7 +6,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.messaging.codec.FieldReader;
@@ -17,27 +18,13 @@ import io.synod.recovery.copy.OfflineContext;
 /** Replays a copy of a log, and reports the messages that the log applies and the messages that leave its outbox. */
 final class ReplayedLog implements ReplicatedStateMachine
 {
-    /** Receives the messages that a replay encounters. */
-    interface Listener
+    /** Receives each message that the log applies, with the sequence of the command that delivered it. */
+    interface AppliedHandler
     {
-        default void onApplied(final Batch batch, final long number, final long sequence)
-        {
-            // Not every replay needs these.
-        }
-
-        default void onAcknowledged(final String target, final OutboxQueue.Item item)
-        {
-            // Not every replay needs these.
-        }
-
-        /** Called where an earlier recovery has renumbered the messages for this target. */
-        default void onRenumbered(final String target)
-        {
-            // Not every replay needs these.
-        }
+        void onApplied(Batch batch, long number, byte[] message, long sequence);
     }
 
-    /** Stands in for the application's state machine, so that only the numbers of messages are replayed. */
+    /** Replaces the application's state machine, so that only the numbers of messages are replayed. */
     private static final class Ignoring implements MessagingMachine
     {
         @Override
@@ -59,52 +46,49 @@ final class ReplayedLog implements ReplicatedStateMachine
         }
     }
 
-    /** Null for a target of atomic appends, which has no outbox. */
-    final MessagingWrapper host;
-    /**
-     * The last acknowledged number by target. It is tracked here because the outbox is not filled if the application's
-     * state machine is not replayed.
-     */
+    /** The number of the last message applied, by the id of the sender. */
+    final Map<Integer, Long> received;
+    /** The replayed state machine; null for a target of atomic appends, which has no outbox. */
+    final MessagingWrapper wrapper;
+    /** The last acknowledged number by target. A {@link #scan} needs this map, because its outbox stays empty. */
     final Map<String, Long> acknowledged = new HashMap<>();
 
     private final LogCopy copy;
     private final ReplicatedStateMachine machine;
-    private final Supplier<Map<Integer, Long>> received;
-    private final Listener listener;
+    private final AppliedHandler applied;
+    private final BiConsumer<String, OutboxQueue.Item> removed;
+    private final Consumer<String> renumbered;
 
-    private ReplayedLog(final LogCopy copy, final ReplicatedStateMachine machine, final Listener listener)
+    /**
+     * Replays a copy into a state machine.
+     *
+     * @param removed    receives the target of each message that an acknowledgement removes, and that message.
+     * @param renumbered receives each target whose messages an earlier recovery has renumbered.
+     */
+    ReplayedLog(
+        final LogCopy copy,
+        final ReplicatedStateMachine machine,
+        final AppliedHandler applied,
+        final BiConsumer<String, OutboxQueue.Item> removed,
+        final Consumer<String> renumbered)
     {
         this.copy = copy;
         this.machine = machine;
-        this.listener = listener;
-        host = machine instanceof MessagingWrapper found ? found : null;
-        received = host != null ? host::received : ((TargetMachine)machine)::received;
-    }
-
-    static boolean isReceiver(final LogCopy copy)
-    {
-        return Messaging.hasOutbox(copy.options()) || AtomicAppender.isTarget(copy.options());
+        this.applied = applied;
+        this.removed = removed;
+        this.renumbered = renumbered;
+        wrapper = machine instanceof MessagingWrapper found ? found : null;
+        received = wrapper != null ? wrapper.received : ((TargetMachine)machine).received;
+        copy.replay(this);
     }
 
     /** Replays a receiving log without the application's state machine. */
-    static ReplayedLog scan(final LogCopy copy, final Listener listener)
+    static ReplayedLog scan(final LogCopy copy, final AppliedHandler applied)
     {
-        return replay(copy, AtomicAppender.isTarget(copy.options()) ?
+        final ReplicatedStateMachine machine = AtomicAppender.isTarget(copy.options()) ?
             new TargetMachine(copy.options().property(TargetMachine.APPENDER).orElse("")) :
-            new MessagingWrapper(new OfflineContext(copy), outbox -> new Ignoring()), listener);
-    }
-
-    static ReplayedLog replay(final LogCopy copy, final ReplicatedStateMachine machine, final Listener listener)
-    {
-        final ReplayedLog log = new ReplayedLog(copy, machine, listener);
-        copy.replay(log);
-        return log;
-    }
-
-    /** The number of the last message applied, by the id of the sender. */
-    Map<Integer, Long> received()
-    {
-        return received.get();
+            new MessagingWrapper(new OfflineContext(copy), outbox -> new Ignoring());
+        return new ReplayedLog(copy, machine, applied, (target, item) -> {}, target -> {});
     }
 
     @Override
@@ -115,9 +99,10 @@ final class ReplayedLog implements ReplicatedStateMachine
         afterwards.run();
     }
 
+    /** Captures the state before a command, and returns the action that reports what the command has changed. */
     private Runnable prepare(final Command command)
     {
-        if (Envelope.isOne(command.buffer(), command.offset(), command.length()))
+        if (Envelope.isEnvelope(command.buffer(), command.offset(), command.length()))
         {
             try
             {
@@ -137,37 +122,37 @@ final class ReplayedLog implements ReplicatedStateMachine
         if (kind == Envelope.DELIVER)
         {
             final Batch batch = Batch.read(in);
-            final long before = Math.max(received().getOrDefault(batch.senderId(), 0L), batch.acknowledged());
+            final long before = Math.max(received.getOrDefault(batch.senderId(), 0L), batch.acknowledged());
             return () -> onDelivered(batch, before, sequence);
         }
-        if (host != null && kind == Envelope.ACKNOWLEDGE && in.readInt() == copy.id())
+        if (wrapper != null && kind == Envelope.ACKNOWLEDGE && in.readInt() == copy.id())
         {
             final Map<String, Long> numbers = new HashMap<>();
             in.readAll(from -> numbers.put(from.readText(), from.readLong()));
             final Map<OutboxQueue, OutboxQueue.Item> heads = new HashMap<>();
-            host.outbox().queues().forEach(queue -> heads.put(queue, queue.head()));
+            wrapper.outbox.queues().forEach(queue -> heads.put(queue, queue.head()));
             return () -> onAcknowledged(numbers, heads);
         }
-        if (host != null && kind == Envelope.RENUMBER)
+        if (wrapper != null && kind == Envelope.RENUMBER)
         {
             final String target = in.readText();
             acknowledged.remove(target);
-            listener.onRenumbered(target);
+            renumbered.accept(target);
         }
         return () -> {};
     }
 
     private void onDelivered(final Batch batch, final long before, final long sequence)
     {
-        for (long number = before + 1; number <= received().getOrDefault(batch.senderId(), 0L); number++)
+        for (long number = before + 1; number <= received.getOrDefault(batch.senderId(), 0L); number++)
         {
-            listener.onApplied(batch, number, sequence);
+            applied.onApplied(batch, number, batch.messages().get((int)(number - batch.firstNumber())), sequence);
         }
     }
 
     private void onAcknowledged(final Map<String, Long> numbers, final Map<OutboxQueue, OutboxQueue.Item> heads)
     {
-        if (!host.outbox().isPaused())
+        if (!wrapper.outbox.isPaused())
         {
             numbers.forEach((target, number) -> acknowledged.merge(target, number, Math::max));
         }
@@ -175,7 +160,7 @@ final class ReplayedLog implements ReplicatedStateMachine
         {
             for (OutboxQueue.Item item = before; item.number < queue.head().number; item = item.next)
             {
-                listener.onAcknowledged(queue.target, item.next);
+                removed.accept(queue.target, item.next);
             }
         });
     }

@@ -11,15 +11,14 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * A {@link LogPosition} stored as three ordinary offsets of an appender, so that members of release 0.1.0 can store it
- * too.
+ * A {@link LogPosition} stored as three ordinary offsets of an appender, so that release 0.1.0 can store it too.
  *
- * @param sequence the offset with the position's own name, which release 0.1.0 also reads and moves.
- * @param timeNs   the position's time.
- * @param seal     the log's id, and a checksum of the other two fields. It no longer matches if only the sequence was
- *                 moved.
+ * @param sequence      the offset with the position's own name, which release 0.1.0 also reads and moves.
+ * @param timeNs        the position's time.
+ * @param idAndChecksum the log's id, and a checksum of the other two fields. The checksum no longer matches if only the
+ *                      sequence was moved.
  */
-record StoredPosition(long sequence, long timeNs, long seal)
+record StoredPosition(long sequence, long timeNs, long idAndChecksum)
 {
     private static final long MIX = 0x9e3779b97f4a7c15L;
 
@@ -44,11 +43,11 @@ record StoredPosition(long sequence, long timeNs, long seal)
 
     List<Long> values()
     {
-        return List.of(sequence, timeNs, seal);
+        return List.of(sequence, timeNs, idAndChecksum);
     }
 
     /**
-     * Reads the three offsets with one query each. A batch may commit between the queries, so if the seal does not
+     * Reads the three offsets with one query each. A batch may commit between the queries, so if the checksum does not
      * match, it reads again until it gets the same values twice.
      */
     static CompletableFuture<StoredPosition> read(final AppenderLink link, final String name)
@@ -62,13 +61,13 @@ record StoredPosition(long sequence, long timeNs, long seal)
         final List<CompletableFuture<Long>> values = names.stream().map(link::offset).toList();
         return CompletableFuture.allOf(values.toArray(CompletableFuture<?>[]::new))
             .thenApply(all -> new StoredPosition(values.get(0).join(), values.get(1).join(), values.get(2).join()))
-            .thenCompose(found -> found.isSealed() || found.equals(before) ?
+            .thenCompose(found -> found.hasValidChecksum() || found.equals(before) ?
                 CompletableFuture.completedFuture(found) : read(link, names, found));
     }
 
-    private boolean isSealed()
+    private boolean hasValidChecksum()
     {
-        return (int)seal == (int)checksum(sequence, timeNs);
+        return (int)idAndChecksum == (int)checksum(sequence, timeNs);
     }
 
     LogPosition toPosition(final String name)
@@ -78,7 +77,7 @@ record StoredPosition(long sequence, long timeNs, long seal)
             throw new SynodException(Reason.REJECTED,
                 "the offset " + name + " is " + sequence + ", which is not a position: read it with offset instead");
         }
-        return isSealed() ? new LogPosition((int)(seal >> Integer.SIZE), sequence, timeNs) :
+        return hasValidChecksum() ? new LogPosition((int)(idAndChecksum >> Integer.SIZE), sequence, timeNs) :
             LogPosition.ofSequence(Math.max(1, sequence));
     }
 }

@@ -3,13 +3,12 @@ package io.synod.messaging;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -24,7 +23,8 @@ import io.synod.failure.Reason;
  */
 final class TargetCheck
 {
-    private record Waiter(Collection<String> targets, CompletableFuture<Map<String, Integer>> ids)
+    /** One batch. {@code round} completes with the finished lookups of its round, by target. */
+    private record Waiter(Collection<String> targets, CompletableFuture<Map<String, CompletableFuture<Integer>>> round)
     {
     }
 
@@ -47,7 +47,7 @@ final class TargetCheck
             target.property(TargetMachine.APPENDER).equals(Optional.of(appender));
     }
 
-    /** Returns the id of each target, or fails if any is not a target of this appender. */
+    /** Returns the id of each of these distinct targets, or fails if any is not a target of this appender. */
     CompletableFuture<Map<String, Integer>> idsOf(final Collection<String> targets)
     {
         if (targets.isEmpty())
@@ -55,17 +55,19 @@ final class TargetCheck
             return CompletableFuture.completedFuture(Map.of());
         }
         final Waiter waiter = new Waiter(targets, new CompletableFuture<>());
+        final boolean startsRound;
         synchronized (waiting)
         {
             waiting.add(waiter);
-            if (isLookingUp)
-            {
-                return waiter.ids;
-            }
+            startsRound = !isLookingUp;
             isLookingUp = true;
         }
-        nextRound();
-        return waiter.ids;
+        if (startsRound)
+        {
+            nextRound();
+        }
+        return waiter.round.thenApply(
+            lookups -> targets.stream().collect(Collectors.toMap(name -> name, name -> lookups.get(name).join())));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
@@ -88,22 +90,8 @@ final class TargetCheck
         {
             // Start the next round first, because a caller's callback may block.
             nextRound();
-            round.forEach(waiter -> finish(waiter, lookups));
+            round.forEach(waiter -> waiter.round.complete(lookups));
         });
-    }
-
-    private static void finish(final Waiter waiter, final Map<String, CompletableFuture<Integer>> lookups)
-    {
-        try
-        {
-            final Map<String, Integer> ids = new HashMap<>();
-            waiter.targets.forEach(target -> ids.put(target, lookups.get(target).join()));
-            waiter.ids.complete(ids);
-        }
-        catch (final CompletionException ex)
-        {
-            waiter.ids.completeExceptionally(ex.getCause());
-        }
     }
 
     private CompletableFuture<Integer> idOf(final String target)

@@ -22,17 +22,15 @@ final class TargetMachine implements ReplicatedStateMachine
     static final String KIND = "atomic-target";
     /** The log's property that names the only appender that may write to it. */
     static final String APPENDER = "atomic.appender";
-    /**
-     * The property that marks a restored copy, to which no appender may write. The copy still needs the appender's name
-     * to replay its log.
-     */
+    /** Marks a restored copy. No appender may write to it, but its replay still needs {@link #APPENDER}. */
     static final String DETACHED = "atomic.detached";
 
     private static final int FORMAT = 1;
 
-    private final String appender;
     /** The number of the last command received, by the id of the appender's log. */
-    private final Map<Integer, Long> received = new TreeMap<>();
+    final Map<Integer, Long> received = new TreeMap<>();
+
+    private final String appender;
     /** The ranges of sequences that readers must skip, as a map from the first sequence to the last. */
     private final NavigableMap<Long, Long> dropped = new TreeMap<>();
     private final StateLimit limit = new MessagingLimit(null, () -> 0, () -> null);
@@ -45,7 +43,7 @@ final class TargetMachine implements ReplicatedStateMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
-        final Delivery delivery = Envelope.isOne(command.buffer(), command.offset(), command.length()) ?
+        final Delivery delivery = Envelope.isEnvelope(command.buffer(), command.offset(), command.length()) ?
             Delivery.read(command.buffer(), command.offset(), command.length()) : null;
         if (delivery == null)
         {
@@ -63,26 +61,22 @@ final class TargetMachine implements ReplicatedStateMachine
             drop(command.sequence());
         }
         received.put(delivery.senderId(), delivery.advance(last));
-        send(Envelope.begin(Envelope.RESULT).writeLong(delivery.advance(last)), reply);
-    }
-
-    Map<Integer, Long> received()
-    {
-        return received;
+        Envelope.send(Envelope.begin(Envelope.RESULT).writeLong(delivery.advance(last)), reply);
     }
 
     private void refuse(final Reply reply)
     {
-        send(Envelope.begin(Envelope.REFUSED).writeText("only the appender " + appender + " may write to it"), reply);
+        Envelope.send(
+            Envelope.begin(Envelope.REFUSED).writeText("only the appender " + appender + " may write to it"), reply);
     }
 
     private void drop(final long sequence)
     {
-        dropped.put(counts(sequence - 1) ? sequence : dropped.lastKey(), sequence);
+        dropped.put(isValid(sequence - 1) ? sequence : dropped.lastKey(), sequence);
     }
 
     /** Returns false if readers must skip the command with this sequence. */
-    boolean counts(final long sequence)
+    boolean isValid(final long sequence)
     {
         final Map.Entry<Long, Long> run = dropped.floorEntry(sequence);
         return run == null || sequence > run.getValue();
@@ -92,13 +86,13 @@ final class TargetMachine implements ReplicatedStateMachine
     public void onQuery(final Query query, final Reply reply)
     {
         FieldReader.require(
-            Envelope.isOne(query.buffer(), query.offset(), query.length()), "this log has no state to query");
+            Envelope.isEnvelope(query.buffer(), query.offset(), query.length()), "this log has no state to query");
         final FieldReader in = Envelope.open(query.buffer(), query.offset(), query.length());
         final int kind = in.readByte();
         final long result;
-        if (kind == Envelope.COUNTS)
+        if (kind == Envelope.IS_VALID)
         {
-            result = counts(in.readLong()) ? 1 : 0;
+            result = isValid(in.readLong()) ? 1 : 0;
         }
         else
         {
@@ -113,12 +107,7 @@ final class TargetMachine implements ReplicatedStateMachine
                 return;
             }
         }
-        send(Envelope.begin(Envelope.RESULT).writeLong(result), reply);
-    }
-
-    private static void send(final FieldWriter out, final Reply reply)
-    {
-        reply.reply(out.buffer(), 0, out.length());
+        Envelope.send(Envelope.begin(Envelope.RESULT).writeLong(result), reply);
     }
 
     @Override
@@ -143,11 +132,7 @@ final class TargetMachine implements ReplicatedStateMachine
         {
             throw new IOException("the snapshot of a target of atomic appends is from a newer release");
         }
-        received.clear();
-        in.readAll(from -> Map.entry(from.readInt(), from.readLong()))
-            .forEach(entry -> received.put(entry.getKey(), entry.getValue()));
-        dropped.clear();
-        in.readAll(from -> Map.entry(from.readLong(), from.readLong()))
-            .forEach(run -> dropped.put(run.getKey(), run.getValue()));
+        in.readMap(received, FieldReader::readInt, FieldReader::readLong);
+        in.readMap(dropped, FieldReader::readLong, FieldReader::readLong);
     }
 }

@@ -27,22 +27,20 @@ final class TargetReader implements CommandHandler
 {
     private static final long TIMEOUT_SECONDS = 30;
 
-    private final LongPredicate counts;
+    private final LongPredicate isValid;
     private final CommandHandler handler;
     private final Map<Integer, Long> received = new HashMap<>();
     private final UnsafeBuffer unwrapped = new Unwrapped();
     private long lastSequence;
 
-    /**
-     * Marks a command that is already unwrapped, so that a second reader never unwraps it again, whatever it contains.
-     */
+    /** Marks a command as unwrapped, so that a second reader never unwraps it again, whatever it contains. */
     private static final class Unwrapped extends UnsafeBuffer
     {
     }
 
-    TargetReader(final LongPredicate counts, final CommandHandler handler)
+    TargetReader(final LongPredicate isValid, final CommandHandler handler)
     {
-        this.counts = counts;
+        this.isValid = isValid;
         this.handler = handler;
     }
 
@@ -58,7 +56,7 @@ final class TargetReader implements CommandHandler
             received.clear();
         }
         lastSequence = sequence;
-        if (buffer instanceof Unwrapped || !Envelope.isOne(buffer, offset, length))
+        if (buffer instanceof Unwrapped || !Envelope.isEnvelope(buffer, offset, length))
         {
             handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             return;
@@ -69,7 +67,7 @@ final class TargetReader implements CommandHandler
             return;
         }
         final Long last = received.get(delivery.senderId());
-        if (last == null ? counts.test(sequence) : delivery.isNextAfter(last))
+        if (last == null ? isValid.test(sequence) : delivery.isNextAfter(last))
         {
             unwrapped.wrap(delivery.command());
             handler.onCommand(sequence, timeNs, sessionId, unwrapped, 0, unwrapped.capacity());
@@ -84,7 +82,7 @@ final class TargetReader implements CommandHandler
 
     static boolean ask(final OrderedLog log, final long sequence)
     {
-        final byte[] query = Envelope.begin(Envelope.COUNTS).writeLong(sequence).toBytes();
+        final byte[] query = Envelope.begin(Envelope.IS_VALID).writeLong(sequence).toBytes();
         final String action = "cannot find out whether command " + sequence + " is a duplicate: ";
         try
         {

@@ -7,8 +7,8 @@ import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
- * Prevents an atomic appender's target from being truncated after snapshots, unlike other logs with a state machine. If
- * the target's options have no minimum size or age, they are stored with a minimum size that no log reaches.
+ * Keeps all commands of an atomic appender's target, although a log with a state machine is normally truncated after
+ * snapshots. If the target's options have no minimum size or age, they are stored with a size that no log reaches.
  *
  * @hidden
  */

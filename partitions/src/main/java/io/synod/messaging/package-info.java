@@ -3,7 +3,7 @@
  * Messages between the state machines of named logs, delivered exactly once and in order. Start with
  * {@link io.synod.messaging.Messaging}.
  * <p>
- * May import: the API of the node, {@code io.synod.messaging.codec}, {@code io.synod.recovery.copy}, and the heap limit
- * in {@code io.synod.store.engine}.
+ * May import: the API of the node, {@code io.synod.support}, {@code io.synod.messaging.codec}, {@code
+ * io.synod.recovery.copy}, and the heap limit in {@code io.synod.store.engine}.
  */
 package io.synod.messaging;

@@ -22,7 +22,8 @@ import io.synod.topics.format.TopicLogs;
 
 /**
  * Moves each offset of a consumer group that lies beyond the end of its partition back to that end. The group has
- * processed every record that is left, and new records reuse the lost sequences.
+ * processed every record that is left, and new records reuse the lost sequences, so the group would otherwise skip
+ * them.
  */
 final class GroupRepair
 {

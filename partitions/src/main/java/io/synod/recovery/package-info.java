@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Makes a survivor's copies of the logs fit together again, for {@code synod recover}. It has no threads, files or
- * clocks, so simulations run it too.
+ * Makes the copies of logs on a surviving member consistent with each other, for {@code synod recover}. It has no
+ * threads, files or clocks, so simulations run it too.
  *
  * <pre>
  *   Resolution --&gt; MessageLinks, MessageLink, StoreRepair, GroupRepair --&gt; LogCopy

@@ -27,23 +27,23 @@ public final class Assignment
 {
     private final int partition;
     private final int logId;
-    /** Null if the consumer has no group; so is the lease. */
+    /** Stores the group's offsets. This field and {@code lease} are null if the consumer has no group. */
     private final Offsets offsets;
     private final HeldLease lease;
     private final long fencingToken;
-    /** At {@link GroupKeys#BEGINNING} until the oldest retained record is known. */
+    /** The next record to deliver. It is {@link GroupKeys#BEGINNING} until the oldest retained record is known. */
     private final AtomicReference<GroupOffset> offset;
     private volatile GroupOffset committedOffset;
-    /** Only the polling thread replaces it. */
+    /** The partition's current failure and error counts. Only the polling thread replaces them. */
     private volatile Errors errors = new Errors(PartitionErrors.NONE, 0);
     private volatile long storedVersion;
     private final AtomicBoolean isResumeRequested = new AtomicBoolean();
     private volatile boolean isRevoked;
     /** Whether the partition's subscription must be reopened at the offset. */
     private boolean isMoved = true;
-    private boolean isSought;
+    private boolean wasSeekCalled;
 
-    /** The errors have a version, because they may return to an earlier value while a later value is being stored. */
+    /** A version of the errors. Values alone would not do: they may change back while a later value is being stored. */
     record Errors(PartitionErrors value, long version)
     {
     }
@@ -123,7 +123,7 @@ public final class Assignment
     {
         offset.setRelease(next);
         isMoved = true;
-        isSought = true;
+        wasSeekCalled = true;
     }
 
     /**
@@ -140,9 +140,9 @@ public final class Assignment
     }
 
     /**
-     * Returns a condition that holds exactly as long as this assignment exists in the cluster. With
-     * {@link #offsetStep}, it commits an offset as part of a larger transaction on {@link Topic#groupsLog}:
-     * {@code Txn.when(assignment.fence()).then(assignment.offsetStep(next), ...)}.
+     * Returns a condition that is true exactly as long as this assignment exists in the cluster. With {@link
+     * #offsetStep}, it commits an offset as part of a larger transaction on {@link Topic#groupsLog}: {@code
+     * Txn.when(assignment.fence()).then(assignment.offsetStep(next), ...)}.
      *
      * @throws SynodException with {@link Reason#MISUSE} if the consumer has no group.
      */
@@ -153,7 +153,7 @@ public final class Assignment
     }
 
     /**
-     * Returns the step that stores an offset. Use it only under the condition {@link #fence}.
+     * Returns the operation that stores an offset. Use it only under the condition {@link #fence}.
      *
      * @param nextSequence the sequence of the last finished record plus 1.
      * @throws SynodException with {@link Reason#MISUSE} if the consumer has no group.
@@ -177,7 +177,7 @@ public final class Assignment
         return offsets;
     }
 
-    /** Prefers the current offset if it has this sequence, because its timestamp allows a stricter validity check. */
+    /** Returns an offset with this sequence. Prefers the current one, whose timestamp allows a stricter check. */
     private GroupOffset offsetAt(final long sequence)
     {
         final GroupOffset current = offset();
@@ -193,10 +193,10 @@ public final class Assignment
     void inherit(final PartitionErrors stored)
     {
         errors = new Errors(stored, 0);
-        noteFailure(Optional.empty());
+        setFailure(Optional.empty());
     }
 
-    void noteFailure(final Optional<ListenerStatus.Failure> failure)
+    void setFailure(final Optional<ListenerStatus.Failure> failure)
     {
         if (!errors.value.failure().equals(failure))
         {
@@ -204,7 +204,7 @@ public final class Assignment
         }
     }
 
-    void countPassed(final long skipped, final long deadLetters, final long overtaken)
+    void countUnprocessed(final long skipped, final long deadLetters, final long overtaken)
     {
         errors = new Errors(errors.value.plus(skipped, deadLetters, overtaken), errors.version + 1);
     }
@@ -240,12 +240,10 @@ public final class Assignment
         return offset.getAcquire();
     }
 
-    /**
-     * The group whose stored offset the consumer started from; empty if it has no group, or has called {@code seek}.
-     */
+    /** The group whose stored offset the consumer started from; empty without a group, or after a {@code seek}. */
     Optional<String> groupOfOffset()
     {
-        return offsets == null || isSought ? Optional.empty() : Optional.of(offsets.keys().group());
+        return offsets == null || wasSeekCalled ? Optional.empty() : Optional.of(offsets.keys().group());
     }
 
     boolean isMoved()

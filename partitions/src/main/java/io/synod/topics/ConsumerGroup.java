@@ -7,18 +7,23 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.synod.CommandHandler;
 import io.synod.Consistency;
-import io.synod.FromPosition;
 import io.synod.ListenerStatus;
+import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
 import io.synod.Start;
+import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.Op;
@@ -30,8 +35,8 @@ import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.StoredGroups;
 
 /**
- * Inspects, resets and deletes a consumer group; see {@link Topic#group}. It is thread-safe and holds no resources.
- * Its methods block, and throw {@link SynodException} if the cluster does not respond to a request within 30 seconds.
+ * Inspects, resets and deletes a consumer group; see {@link Topic#group}. It is thread-safe and needs no closing. Its
+ * methods block, and throw {@link SynodException} if the cluster does not respond to a request within 30 seconds.
  */
 public final class ConsumerGroup
 {
@@ -142,29 +147,46 @@ public final class ConsumerGroup
 
     private StoredGroups read(final String verb) throws InterruptedException
     {
+        return await(verb, store -> StoredGroups.read(store, keys.group() + "/", Consistency.LINEARIZABLE));
+    }
+
+    /** Sends a request to the store of the topic's groups. {@code verb} names the action in error messages. */
+    private <R> R await(final String verb, final Function<Store, CompletableFuture<R>> request)
+        throws InterruptedException
+    {
         try (Store store = Store.on(topic.groupsLog()))
         {
-            return topic.await(() -> StoredGroups.read(store, keys.group() + "/", Consistency.LINEARIZABLE),
-                verb + " " + this);
+            return topic.await(() -> request.apply(store), verb + " " + this);
         }
     }
 
-    /** Checks an offset as a consumer would. Returns where to resume, or empty if the offset is to be kept. */
+    /**
+     * Checks an offset as a consumer would. Returns where to resume, or empty to keep the offset. A subscription
+     * reports only an invalid position, so a second subscription reads the preceding record to confirm a valid one.
+     */
     private Optional<Start> unreadFrom(final StoredGroups.Entry entry) throws InterruptedException
     {
         final OrderedLog log = topic.partitionLog(entry.partition());
+        final LogPosition position = entry.offset().position();
+        final long next = position.nextSequence();
+        final AtomicBoolean hasSameTime = new AtomicBoolean(next == 1 || position.timeNs() == LogPosition.UNKNOWN_TIME);
+        final CommandHandler compare = (sequence, timeNs, session, bytes, offset, length) ->
+            hasSameTime.compareAndSet(false, sequence == next - 1 && timeNs == position.timeNs());
         final long startNs = System.nanoTime();
-        try (FromPosition check = new FromPosition(log, entry.offset().position(), Topic::ignore))
+        try (Subscription check = log.subscribe(position, Topic::ignore);
+            Subscription preceding = log.subscribe(Math.max(1, next - 1), compare))
         {
-            while (!check.isChecked())
+            do
             {
                 if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(Futures.TIMEOUT_S))
                 {
                     throw Futures.failure("check partition " + entry.partition() + " for " + this,
                         new TimeoutException());
                 }
-                check.poll(1, CHECK_INTERVAL);
+                check.poll(1);
+                preceding.poll(1, CHECK_INTERVAL);
             }
+            while (preceding.nextSequence() < next || !hasSameTime.get());
             return Optional.empty();
         }
         catch (final LogTruncatedException ex)
@@ -192,18 +214,14 @@ public final class ConsumerGroup
 
     private TxnResult runIfIdle(final String verb, final Op... steps) throws InterruptedException
     {
-        final String action = verb + " " + this;
-        try (Store store = Store.on(topic.groupsLog()))
+        final TxnResult result =
+            await(verb, store -> store.commit(Txn.when(GroupKeys.isEmpty(keys.live())).then(steps)));
+        if (!result.succeeded())
         {
-            final TxnResult result =
-                topic.await(() -> store.commit(Txn.when(GroupKeys.isEmpty(keys.live())).then(steps)), action);
-            if (!result.succeeded())
-            {
-                throw new SynodException(Reason.REJECTED, "cannot " + action +
-                    " while it has consumers: close them, or wait until the leases of dead ones have expired");
-            }
-            return result;
+            throw new SynodException(Reason.REJECTED, "cannot " + verb + " " + this +
+                " while it has consumers: close them, or wait until the leases of dead ones have expired");
         }
+        return result;
     }
 
     /**
@@ -237,10 +255,7 @@ public final class ConsumerGroup
                 // Another consumer may have created the group meanwhile, before these partitions were added.
                 steps.add(0, Txn.when(keys.hasNoOffsets()).then(added.toArray(Op[]::new)));
             }
-            try (Store store = Store.on(topic.groupsLog()))
-            {
-                topic.await(() -> store.commit(Txn.of(steps.toArray(Op[]::new))), "join " + this);
-            }
+            await("join", store -> store.commit(Txn.of(steps.toArray(Op[]::new))));
         }
     }
 

@@ -21,22 +21,11 @@ import io.synod.topics.format.GroupOffset;
  */
 final class Consumers
 {
-    /** {@link io.synod.node.AtExit} gives up at about the same time. */
+    /** How long an exit waits for handlers. {@link io.synod.node.AtExit} gives up at about the same time. */
     private static final long EXIT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private Consumers()
     {
-    }
-
-    static TopicConsumer openOne(final Topic topic, final ConsumerOptions options, final Delivery<?> delivery)
-        throws InterruptedException
-    {
-        if (Objects.requireNonNull(options, "options must not be null").threads() > 1)
-        {
-            throw new IllegalArgumentException("threads=" + options.threads() + " applies only to listeners: use " +
-                "Topic.listen, or open one consumer for each of your threads");
-        }
-        return open(topic, options, delivery).get(0);
     }
 
     static List<TopicConsumer> open(final Topic topic, final ConsumerOptions options, final Delivery<?> delivery)
@@ -77,7 +66,7 @@ final class Consumers
         }
     }
 
-    /** Starting at the beginning needs no lookup, so a consumer can open even if a partition has no leader. */
+    /** Returns the start offsets. The beginning needs no lookup, so it works even if a partition has no leader. */
     private static List<GroupOffset> offsetsOf(final Topic topic, final Start start) throws InterruptedException
     {
         return start.kind() != Start.Kind.BEGINNING ? topic.offsetsOf(topic.allPartitions(), start) :
@@ -93,10 +82,7 @@ final class Consumers
         return TopicConsumer.open(topic, readers, new GroupMember(topic, store, options, readers));
     }
 
-    /**
-     * Closes consumers when the JVM exits. Unlike a normal close, commits finished records even if a handler never
-     * returns.
-     */
+    /** Closes consumers at JVM exit. Unlike a normal close, commits finished records even if a handler hangs. */
     static void closeAtExit(final List<TopicConsumer> consumers)
     {
         final long deadlineNs = System.nanoTime() + EXIT_NS;

@@ -44,7 +44,10 @@ final class DeadLetterRecords
             .thenApply(sequence -> new RecordId(partition, sequence));
     }
 
-    /** Only the log's leader knows the size limit. A command that is too long is never stored, so a retry is safe. */
+    /**
+     * Appends, and retries with less detail if that is too long. Only the log's leader knows the size limit, and it
+     * never stores a command that is too long.
+     */
     private static CompletableFuture<Long> append(
         final OrderedLog log, final RecordFormat original, final DeadLetter letter, final Detail detail)
     {
@@ -59,12 +62,8 @@ final class DeadLetterRecords
             new RecordFormat(original.key(), headers, original.timestampMs(), original.value()).encode();
         return log.appendAsync(command).exceptionallyCompose(thrown ->
             detail == Detail.NONE || Causes.reasonOf(thrown) != Reason.TOO_LONG ?
-            CompletableFuture.failedFuture(thrown) : append(log, original, letter, lessThan(detail)));
-    }
-
-    private static Detail lessThan(final Detail detail)
-    {
-        return detail == Detail.ALL ? Detail.NO_TRACE : detail == Detail.NO_TRACE ? Detail.ORIGIN : Detail.NONE;
+            CompletableFuture.failedFuture(thrown) :
+            append(log, original, letter, Detail.values()[detail.ordinal() + 1]));
     }
 
     private static void describe(final DeadLetter letter, final Detail detail, final List<RecordFormat.Field> headers)

@@ -11,22 +11,14 @@ import io.synod.SynodException;
 /** How records reach the application. A handler of single records gets batches of one. */
 record Delivery<T>(Codec<T> codec, int maxBatch, Consumer<List<TopicRecord<T>>> handler)
 {
-    /** Ends the poll with a failure that is not the fault of a record, so that the error policy does not apply. */
+    /** Ends the poll with its cause, which is not the fault of a record, so the error policy does not apply. */
     static final class Aborted extends RuntimeException
     {
         private static final long serialVersionUID = 1;
 
-        private final SynodException failure;
-
         Aborted(final SynodException failure)
         {
             super(failure);
-            this.failure = failure;
-        }
-
-        SynodException failure()
-        {
-            return failure;
         }
     }
 

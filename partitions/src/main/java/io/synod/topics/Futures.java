@@ -3,8 +3,6 @@ package io.synod.topics;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.synod.OrderedLog;
@@ -12,7 +10,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
-/** Helpers that wait for the cluster's responses, and convert the failures. */
+/** Combines the futures of requests to the cluster, and converts their failures. */
 final class Futures
 {
     /** The timeout of a blocking request, as for {@link OrderedLog#subscribe(Start, CommandHandler)}. */
@@ -20,18 +18,6 @@ final class Futures
 
     private Futures()
     {
-    }
-
-    static <T> T await(final CompletableFuture<T> future, final String action) throws InterruptedException
-    {
-        try
-        {
-            return future.get(TIMEOUT_S, TimeUnit.SECONDS);
-        }
-        catch (final ExecutionException | TimeoutException ex)
-        {
-            throw failure(action, ex);
-        }
     }
 
     static SynodException failure(final String action, final Throwable thrown)

@@ -39,8 +39,10 @@ import io.synod.topics.format.PartitionErrors;
 /**
  * A consumer's membership in its group: it holds a lease, and claims and releases partitions. The polling thread calls
  * {@link #work}, which never blocks and has at most one request in flight. The store's thread renews the lease, commits
- * offsets and watches for a stalled application. <p> If the outcome of a request is unknown, the member ends its lease
- * and joins again. Ending the lease deletes all of the member's keys, so it never has to find out which of them exist.
+ * offsets and watches for a stalled application.
+ * <p>
+ * If the outcome of a request is unknown, the member ends its lease and joins again. Ending the lease deletes all of
+ * the member's keys, so it never has to find out which of them exist.
  */
 final class GroupMember
 {
@@ -72,7 +74,7 @@ final class GroupMember
     private long seenProgress;
     private long seenProgressNs;
 
-    /** Takes ownership of the store. */
+    /** Starts the timers. Closing the member also closes the store. */
     GroupMember(final Topic topic, final Store store, final ConsumerOptions options, final Readers<?> readers)
     {
         this.topic = topic;
@@ -219,7 +221,7 @@ final class GroupMember
 
         final long[] owners = new long[partitionCount];
         Arrays.setAll(owners, partition -> Optional.ofNullable(view.get(keys.owner(partition))).map(KeyValue::lease)
-            .filter(owner -> owner != self).orElse(Shares.NOBODY));
+            .filter(owner -> owner != self).orElse(Shares.NO_OWNER));
         // The view may lag behind this member's own requests.
         final List<Assignment> held = readers.assignments();
         held.forEach(each -> owners[each.partition()] = self);
@@ -233,7 +235,7 @@ final class GroupMember
             isRebalanceDue = true;
         }
         final List<Integer> free = IntStream.range(0, owners.length)
-            .filter(partition -> targets[partition] == self && owners[partition] == Shares.NOBODY).boxed().toList();
+            .filter(partition -> targets[partition] == self && owners[partition] == Shares.NO_OWNER).boxed().toList();
         if (!excess.isEmpty())
         {
             release(excess);
@@ -320,7 +322,7 @@ final class GroupMember
         }
     }
 
-    /** A commit that fails is repeated at the next interval. */
+    /** Commits the offsets that have moved. A commit that fails is repeated at the next interval. */
     private void commitPeriodically()
     {
         if (periodicCommit.isDone())

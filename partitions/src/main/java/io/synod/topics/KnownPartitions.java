@@ -30,7 +30,7 @@ final class KnownPartitions
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The wait applies once per lookup, so that an unavailable catalog delays a producer only once. */
+    /** The longest wait for one lookup, from its start, so that an unavailable catalog delays a producer only once. */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** The catalog's response to a request sent at {@code askedNs}. The list of logs only grows between states. */
@@ -83,12 +83,12 @@ final class KnownPartitions
     }
 
     /** Starts a lookup if one is due. It never blocks. */
-    void follow()
+    void refreshIfDue()
     {
-        follow(clock.nanoTime());
+        refreshIfDue(clock.nanoTime());
     }
 
-    private void follow(final long nowNs)
+    private void refreshIfDue(final long nowNs)
     {
         final Lookup last = lookup.get();
         if (nowNs - last.startNs >= INTERVAL_NS && last.end.isDone())
@@ -101,11 +101,11 @@ final class KnownPartitions
         }
     }
 
-    /** Like {@link #follow}, but waits briefly for the lookup if the topic has not been used for a while. */
-    void followClosely()
+    /** Like {@link #refreshIfDue}, but waits briefly for the lookup if the topic has not been used for a while. */
+    void refreshIfStale()
     {
         final long nowNs = clock.nanoTime();
-        follow(nowNs);
+        refreshIfDue(nowNs);
         if (nowNs - state.get().askedNs > MAX_AGE_NS)
         {
             final Lookup current = lookup.get();
@@ -159,7 +159,7 @@ final class KnownPartitions
         return CompletableFuture.completedFuture(names.partition(0)).thenCompose(logs::find)
             .thenCompose(found -> open(found.filter(this::isOfThisTopic).map(first -> Topics.infoOf(names, first))
                 .orElse(info()), askedNs))
-            .whenComplete((done, ex) -> failure = ex != null && isLasting(ex) ? ex : null);
+            .whenComplete((done, ex) -> failure = ex != null && isPermanent(ex) ? ex : null);
     }
 
     private boolean isOfThisTopic(final LogInfo first)
@@ -167,10 +167,8 @@ final class KnownPartitions
         return TopicLogs.partitionsOf(first) > 0 && TopicLogs.topicIdOf(first).equals(Integer.toString(info().id()));
     }
 
-    /**
-     * Whether a failure is permanent. Ignores a closed client and a restored cluster, which the topic's logs report.
-     */
-    private static boolean isLasting(final Throwable thrown)
+    /** Whether a failure is permanent. A closed client and a restored cluster are left for the logs to report. */
+    private static boolean isPermanent(final Throwable thrown)
     {
         return SynodException.failureOf(thrown).map(SynodFailure::reason)
             .filter(reason -> !reason.isTransient() && reason != Reason.CLOSED && reason != Reason.CLUSTER_REPLACED)

@@ -24,7 +24,7 @@ import io.synod.topics.format.RecordFormat;
  * <p>
  * <b>Numbers.</b> The application gives each record a number, such as a line of a file or the id of a row. Numbers must
  * rise, and may have gaps. After a restart, it sends again from its first unacknowledged record, or from any earlier
- * one. Each record is then in the topic once, also if partitions were added meanwhile. A number must always stand for
+ * one. Each record is then in the topic once, also if partitions were added meanwhile. A number must always identify
  * the same record. Duplicates are detected until retention deletes the original, and for at most 366 days without use.
  * <p>
  * <b>Failures.</b> The producer resends automatically after a failover. If the codec fails, the future fails with
@@ -44,7 +44,7 @@ public final class NumberedProducer<T> implements AutoCloseable
     private final AtomicReference<SynodException> failure = new AtomicReference<>();
     /** Guards the fields below, and the order of the appends. */
     private final ReentrantLock lock = new ReentrantLock();
-    /** The mark with the highest number that this or an earlier instance has sent. */
+    /** The {@code synod.number} header with the highest number that this or an earlier instance has sent. */
     private ProducerMark highest;
     private long lastNumber;
 
@@ -139,7 +139,7 @@ public final class NumberedProducer<T> implements AutoCloseable
         }
         catch (final SynodException ex)
         {
-            return CompletableFuture.failedFuture(end(ex));
+            return CompletableFuture.failedFuture(fail(ex));
         }
     }
 
@@ -181,7 +181,7 @@ public final class NumberedProducer<T> implements AutoCloseable
         }
         catch (final InterruptedException ex)
         {
-            end(new SynodException(Reason.INTERRUPTED, "interrupted while opening added partitions", ex));
+            fail(new SynodException(Reason.INTERRUPTED, "interrupted while opening added partitions", ex));
             throw ex;
         }
     }
@@ -210,13 +210,13 @@ public final class NumberedProducer<T> implements AutoCloseable
     {
         if (thrown != null)
         {
-            throw new CompletionException(end(thrown));
+            throw new CompletionException(fail(thrown));
         }
         return Optional.of(new RecordId(partition, sequence));
     }
 
     /** Makes later sends fail, and returns the exception for this one. */
-    private Throwable end(final Throwable thrown)
+    private Throwable fail(final Throwable thrown)
     {
         final Throwable cause = Causes.unwrapAll(thrown);
         final Throwable explained = cause instanceof SynodException ended ? topic.explained(ended) : cause;

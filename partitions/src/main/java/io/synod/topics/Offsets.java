@@ -32,7 +32,7 @@ record Offsets(Store store, GroupKeys keys)
             Reason.MISUSE, "a consumer without a group has no offsets: use ConsumerOptions.group(name)");
     }
 
-    /** Synchronized, so that a commit with older positions cannot overtake one with newer ones. */
+    /** Commits the current offsets. Synchronized, so that a commit with older ones cannot overtake a newer one. */
     synchronized CompletableFuture<Void> commitPositions(final List<Assignment> assignments)
     {
         return store(assignments.stream().map(each -> Update.of(each, each.offset())).toList());
@@ -49,7 +49,7 @@ record Offsets(Store store, GroupKeys keys)
         return store(assignments.stream().map(each -> Update.of(each, null)).toList());
     }
 
-    /** The step that ends an assignment, and stores its errors. The offset is null if it is not to be committed. */
+    /** The operation that ends an assignment, and stores its errors. A null offset is not committed. */
     Op release(final Assignment assignment, final GroupOffset offset)
     {
         return stepOf(Update.of(assignment, offset), Op.delete(keys.owner(assignment.partition())));

@@ -107,7 +107,7 @@ final class PartitionFeed implements CommandHandler
         }
     }
 
-    /** Limits the bytes read, because an embedded member could otherwise load a whole backlog into the heap at once. */
+    /** Reads commands up to a byte limit, because an embedded member could otherwise load a whole backlog at once. */
     private int read(final int limit)
     {
         fetchedBytes = 0;
@@ -199,7 +199,7 @@ final class PartitionFeed implements CommandHandler
         reports.onOvertaken(sequence - wanted);
         reports.log(Level.WARNING, "retention has overtaken a consumer of " + topic + ", which skips records " +
             wanted + " to " + (sequence - 1) + " of partition " + assignment.partition(), null);
-        assignment.countPassed(0, 0, sequence - wanted);
+        assignment.countUnprocessed(0, 0, sequence - wanted);
         assignment.advanceTo(sequence);
         restart();
         wake.run();

@@ -21,7 +21,9 @@ import io.synod.topics.format.RecordFormat;
 
 /**
  * The {@link LogProducer}s of one name in all partitions of a topic. One thread at a time may use it, and any thread
- * may close it. <p> Partition 0 arbitrates between instances. Each instance opens partition 0 before it looks up the
+ * may close it.
+ * <p>
+ * Partition 0 arbitrates between instances of the application. Each instance opens partition 0 before it looks up the
  * partitions, and again, with the same epoch, after it has opened the others. So a later instance always knows and
  * fences every partition that an earlier one may use.
  */
@@ -30,10 +32,7 @@ final class PartitionProducers
     /** A long expiry, so that an idle partition does not forget the name while other partitions are in use. */
     private static final ProducerOptions OPTIONS = ProducerOptions.defaults().withExpiry(Duration.ofDays(366));
 
-    /**
-     * One partition. The log numbers the producer's commands without gaps, so its numbers differ from the
-     * application's.
-     */
+    /** One partition. Its log numbers the producer's commands without gaps, unlike the application. */
     static final class Partition
     {
         private LogProducer producer;
@@ -79,10 +78,7 @@ final class PartitionProducers
         return partitions;
     }
 
-    /**
-     * Opens the partitions that are not open yet. No append may be in flight. After a failure, the caller must close
-     * this object.
-     */
+    /** Opens the remaining partitions. No append may be in flight. After a failure, the caller must close this. */
     void openMissing() throws InterruptedException
     {
         final int known = partitions.size();
@@ -133,7 +129,7 @@ final class PartitionProducers
         first.producer = await(open(0, OPTIONS.withEpoch(first.producer.epoch())));
     }
 
-    /** Returns {@link ProducerMark#NONE} if there is no last record, or if retention has deleted it. */
+    /** Reads the mark of this name's last record; {@link ProducerMark#NONE} if retention has left no such record. */
     private ProducerMark readLastMark(final int partition) throws InterruptedException
     {
         final Partition state = partitions.get(partition);

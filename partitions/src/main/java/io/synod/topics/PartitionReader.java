@@ -18,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.Attempts;
 import io.synod.ErrorReports;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.topics.PartitionFeed.Command;
 import io.synod.topics.format.RecordFormat;
 
@@ -28,28 +29,10 @@ import io.synod.topics.format.RecordFormat;
  */
 final class PartitionReader<T>
 {
-    /** The rest of the consumer, as its partitions see it. */
-    interface Host
-    {
-        /** False while the consumer closes, or the partition is paused. */
-        boolean isDelivering(int partition);
-
-        void onProgress();
-
-        /**
-         * Reports that the exception that ends this poll comes from the application, and not from the consumer's
-         * requests.
-         */
-        void onCallbackFailed();
-
-        /** Any thread may call this. */
-        void wake();
-    }
-
     private final Topic topic;
     private final Assignment assignment;
     private final Delivery<T> delivery;
-    private final Host host;
+    private final Readers<T> readers;
     private final NanoClock clock;
     private final ErrorReports reports;
     private final PartitionFeed feed;
@@ -62,15 +45,15 @@ final class PartitionReader<T>
 
     PartitionReader(
         final Topic topic, final Assignment assignment, final ConsumerOptions options, final Delivery<T> delivery,
-        final ErrorReports reports, final Host host)
+        final ErrorReports reports, final Readers<T> readers)
     {
         this.topic = topic;
         this.assignment = assignment;
         this.delivery = delivery;
-        this.host = host;
+        this.readers = readers;
         this.reports = reports;
         clock = topic.known().clock();
-        feed = new PartitionFeed(topic, assignment, options.startWhenOvertaken(), reports, host::wake);
+        feed = new PartitionFeed(topic, assignment, options.startWhenOvertaken(), reports, readers::wake);
         attempts = new Attempts(options.errorPolicy(),
             new Attempts.Origin(topic.name(), OptionalInt.of(assignment.partition()), options.group()), reports);
     }
@@ -100,13 +83,13 @@ final class PartitionReader<T>
         }
         finally
         {
-            assignment.noteFailure(attempts.failure());
+            assignment.setFailure(attempts.failure());
         }
     }
 
     private boolean mayDeliver()
     {
-        return host.isDelivering(assignment.partition()) && !assignment.isMoved() && assignment.isHeld();
+        return readers.isDelivering(assignment.partition()) && !assignment.isMoved() && assignment.isHeld();
     }
 
     private int fetchAndDeliver(final int limit)
@@ -118,7 +101,7 @@ final class PartitionReader<T>
         int delivered = 0;
         while (!feed.commands().isEmpty() && delivered < limit && mayDeliver())
         {
-            final Attempts.Step step = attempts.isFailing() ? decide() : Attempts.Step.DELIVER;
+            final Attempts.Step step = attempts.isFailing() ? applyErrorPolicy() : Attempts.Step.DELIVER;
             if (step == Attempts.Step.WAIT || step == Attempts.Step.STOP)
             {
                 break;
@@ -128,12 +111,12 @@ final class PartitionReader<T>
                 delivered += deliver(attempts.isFailing() || feed.commands().peek().sequence() <= singlyThrough ?
                     1 : Math.min(delivery.maxBatch(), limit - delivered));
             }
-            host.onProgress();
+            readers.onProgress();
         }
         if (attempts.isStopped() && !attempts.isConfined())
         {
             hasThrown = true;
-            host.onCallbackFailed();
+            readers.onCallbackFailed();
             LangUtil.rethrowUnchecked(attempts.stopCause());
         }
         return delivered;
@@ -152,24 +135,24 @@ final class PartitionReader<T>
     }
 
     /** Performs the error policy's next step for the failed record. */
-    private Attempts.Step decide()
+    private Attempts.Step applyErrorPolicy()
     {
         final boolean wasSending = attempts.sending().isPresent();
         final Attempts.Step step = attempts.next(clock.nanoTime());
         if (step == Attempts.Step.SKIP || step == Attempts.Step.DEAD_LETTER)
         {
             // Count before advancing, so that no commit includes the new offset without the count.
-            assignment.countPassed(step == Attempts.Step.SKIP ? 1 : 0, step == Attempts.Step.SKIP ? 0 : 1, 0);
-            pass(1);
+            assignment.countUnprocessed(step == Attempts.Step.SKIP ? 1 : 0, step == Attempts.Step.SKIP ? 0 : 1, 0);
+            advancePast(1);
         }
         if (!wasSending && attempts.sending().isPresent())
         {
-            final Future<?> unused = attempts.sending().get().thenRun(host::wake);
+            final Future<?> unused = attempts.sending().get().thenRun(readers::wake);
         }
         return step;
     }
 
-    private void pass(final int count)
+    private void advancePast(final int count)
     {
         Command last = null;
         for (int index = 0; index < count; index++)
@@ -194,7 +177,7 @@ final class PartitionReader<T>
         }
         catch (final Delivery.Aborted ex)
         {
-            throw ex.failure();
+            throw (SynodException)ex.getCause();
         }
         catch (final Throwable ex)
         {
@@ -205,11 +188,11 @@ final class PartitionReader<T>
         {
             attempts.clear();
         }
-        pass(batch.size());
+        advancePast(batch.size());
         return batch.size();
     }
 
-    /** The batch is empty if its first record could not be decoded. */
+    /** Handles a failed delivery. The batch is empty if its first record could not be decoded. */
     private void onFailure(final Command first, final List<TopicRecord<T>> batch, final Throwable thrown)
     {
         if (batch.size() > 1 && !Attempts.isFatal(thrown))
@@ -227,7 +210,7 @@ final class PartitionReader<T>
         }
     }
 
-    /** A record that cannot be decoded ends the batch, and is the first of the next one. */
+    /** Decodes a batch. A record that cannot be decoded ends the batch, and is the first of the next one. */
     private List<TopicRecord<T>> decodeUpTo(final int maxCount)
     {
         final List<TopicRecord<T>> batch = new ArrayList<>(Math.min(maxCount, feed.commands().size()));
@@ -277,8 +260,8 @@ final class PartitionReader<T>
     {
         if (attempts.sending().filter(CompletableFuture::isDone).isPresent())
         {
-            decide();
-            assignment.noteFailure(attempts.failure());
+            applyErrorPolicy();
+            assignment.setFailure(attempts.failure());
         }
     }
 

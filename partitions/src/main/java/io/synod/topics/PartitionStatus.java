@@ -14,7 +14,7 @@ package io.synod.topics;
  */
 public record PartitionStatus(int partition, String owner, long offset, long lastSequence)
 {
-    /** Stands for an offset, a sequence or a lag that is not known: -1. */
+    /** The value of an offset, a sequence or a lag that is not known: -1. */
     public static final long UNKNOWN = -1;
 
     /** Returns the number of records from the offset on, including any that retention has deleted; or UNKNOWN. */

@@ -33,7 +33,7 @@ public final class Producer<T>
 {
     private final Topic topic;
     private final Codec<T> codec;
-    private final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
+    private final AtomicInteger nextUnkeyed = new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     Producer(final Topic topic, final Codec<T> codec)
     {
@@ -203,7 +203,7 @@ public final class Producer<T>
             return topic.checked(record.partition().getAsInt());
         }
         return record.key() == null ?
-            Math.floorMod(turn.getAndIncrement(), topic.partitions()) : topic.partitionOf(record.key());
+            Math.floorMod(nextUnkeyed.getAndIncrement(), topic.partitions()) : topic.partitionOf(record.key());
     }
 
     private byte[] bytesOf(final T value)

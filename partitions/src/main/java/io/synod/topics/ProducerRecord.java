@@ -65,7 +65,7 @@ public final class ProducerRecord<T>
         return wrap(key == null ? null : key.clone(), value, Map.of());
     }
 
-    /** Does not copy the key. */
+    /** Creates a record with text headers, without copying the key. */
     static <T> ProducerRecord<T> wrap(final byte[] key, final T value, final Map<String, String> texts)
     {
         Objects.requireNonNull(texts, "headers must not be null");
@@ -134,7 +134,7 @@ public final class ProducerRecord<T>
         return new ProducerRecord<>(key, value, all, timestampMs, partition);
     }
 
-    /** Does not hash the keys, so that the result does not depend on the number of partitions. */
+    /** Checks that the records share a partition. It compares keys, not hashes, so any partition count works. */
     static <T> void requireOnePartition(final List<ProducerRecord<T>> records)
     {
         if (Objects.requireNonNull(records, "records must not be null").isEmpty())

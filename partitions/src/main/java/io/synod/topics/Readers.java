@@ -20,7 +20,7 @@ import io.synod.Subscription;
 import io.synod.topics.format.GroupOffset;
 
 /** The partitions that a consumer reads, and the calls to its application. The polling thread drives it. */
-final class Readers<T> implements PartitionReader.Host
+final class Readers<T>
 {
     private final Topic topic;
     private final ConsumerOptions options;
@@ -36,9 +36,9 @@ final class Readers<T> implements PartitionReader.Host
     private volatile Thread sleeper;
     private volatile boolean isWoken;
     private volatile boolean isStopped;
-    /** Stays true until the next poll if the callback throws. */
+    /** Whether an application callback is running. It stays true until the next poll if the callback throws. */
     private boolean isInCallback;
-    private int turn;
+    private int lastPolled;
     /** Without a group: the lowest partition of this consumer's share that it does not read yet. */
     private int nextPartition;
 
@@ -56,13 +56,13 @@ final class Readers<T> implements PartitionReader.Host
         return reports;
     }
 
-    /** In the order of their partitions. Any thread may call this. */
+    /** Returns the assignments, in the order of their partitions. Any thread may call this. */
     List<Assignment> assignments()
     {
         return assignments;
     }
 
-    /** Changes with each poll and each record. Any thread may call this. */
+    /** Returns a counter that changes with each poll and each record. Any thread may call this. */
     long progress()
     {
         return progress.getOpaque();
@@ -155,8 +155,8 @@ final class Readers<T> implements PartitionReader.Host
         int delivered = 0;
         for (int left = readers.size(); left > 0 && delivered < limit && !isStopped; left--)
         {
-            turn = (turn + 1) % readers.size();
-            delivered += readers.get(turn).poll(limit - delivered);
+            lastPolled = (lastPolled + 1) % readers.size();
+            delivered += readers.get(lastPolled).poll(limit - delivered);
             if (delivered > 0 && delivery.maxBatch() > 1)
             {
                 // End the poll here, so that the next partition also gets a full batch.
@@ -226,20 +226,19 @@ final class Readers<T> implements PartitionReader.Host
         wake();
     }
 
-    @Override
-    public boolean isDelivering(final int partition)
+    /** False while the consumer closes, or the partition is paused. */
+    boolean isDelivering(final int partition)
     {
         return !isStopped && (paused.isEmpty() || !paused.contains(partition));
     }
 
-    @Override
-    public void onProgress()
+    void onProgress()
     {
         progress.setOpaque(progress.getPlain() + 1);
     }
 
-    @Override
-    public void onCallbackFailed()
+    /** Records that the exception that ends this poll comes from the application, and not from a request. */
+    void onCallbackFailed()
     {
         isInCallback = true;
     }
@@ -261,8 +260,8 @@ final class Readers<T> implements PartitionReader.Host
         }
     }
 
-    @Override
-    public void wake()
+    /** Ends the current or next {@link #await}. Any thread may call this. */
+    void wake()
     {
         isWoken = true;
         LockSupport.unpark(sleeper);

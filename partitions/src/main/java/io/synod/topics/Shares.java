@@ -22,7 +22,7 @@ import io.synod.topics.format.GroupKeys;
 final class Shares
 {
     /** The owner of a partition that has none. */
-    static final long NOBODY = 0;
+    static final long NO_OWNER = 0;
 
     private Shares()
     {
@@ -30,9 +30,10 @@ final class Shares
 
     /**
      * Returns the leases of a group's consumers, in an order that differs for each topic and group (rendezvous
-     * hashing). So an application with many small topics does not get them all on one instance. <p> All consumers must
-     * agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so all consumers rank
-     * by age while the group includes a consumer of that release.
+     * hashing). So an application with many small topics does not get them all on one instance.
+     * <p>
+     * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so
+     * all consumers rank by age while the group includes a consumer of that release.
      *
      * @param live the group's live keys.
      */
@@ -57,7 +58,7 @@ final class Shares
      * Returns the consumer that should own each partition.
      *
      * @param consumers the leases of the consumers, in the order of their ranks; at least one.
-     * @param owners    the lease of each partition's owner, or {@link #NOBODY}.
+     * @param owners    the lease of each partition's owner, or {@link #NO_OWNER}.
      */
     static long[] targets(final List<Long> consumers, final long[] owners)
     {
@@ -80,7 +81,7 @@ final class Shares
         int rank = 0;
         for (int partition = 0; partition < owners.length; partition++)
         {
-            if (targets[partition] == NOBODY)
+            if (targets[partition] == NO_OWNER)
             {
                 while (missing.get(consumers.get(rank)) == 0)
                 {

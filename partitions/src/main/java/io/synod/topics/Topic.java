@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -64,7 +67,7 @@ public final class Topic implements DeadLetter.Target
     /** Returns the topic's id and options. */
     public TopicInfo info()
     {
-        known.followClosely();
+        known.refreshIfStale();
         return known.info();
     }
 
@@ -218,7 +221,13 @@ public final class Topic implements DeadLetter.Target
         final ConsumerOptions options, final Codec<T> codec, final Consumer<TopicRecord<T>> onRecord)
         throws InterruptedException
     {
-        return Consumers.openOne(this, options, Delivery.ofRecords(codec, onRecord));
+        final Delivery<T> delivery = Delivery.ofRecords(codec, onRecord);
+        if (Objects.requireNonNull(options, "options must not be null").threads() > 1)
+        {
+            throw new IllegalArgumentException("threads=" + options.threads() + " applies only to listeners: use " +
+                "Topic.listen, or open one consumer for each of your threads");
+        }
+        return Consumers.open(this, options, delivery).get(0);
     }
 
     /**
@@ -280,7 +289,11 @@ public final class Topic implements DeadLetter.Target
     {
         try
         {
-            return Futures.await(request.get(), action);
+            return request.get().get(Futures.TIMEOUT_S, TimeUnit.SECONDS);
+        }
+        catch (final ExecutionException | TimeoutException ex)
+        {
+            throw explained(Futures.failure(action, ex));
         }
         catch (final SynodException ex)
         {
@@ -358,7 +371,7 @@ public final class Topic implements DeadLetter.Target
         return offsets;
     }
 
-    /** Asks the catalog, so that the result has every partition that was added before the call. */
+    /** Returns all partition numbers. It asks the catalog, so that it finds all that were added before the call. */
     int[] allPartitions() throws InterruptedException
     {
         await(known::refresh, "look up the partitions of " + this);

@@ -4,6 +4,7 @@ package io.synod.topics;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 import io.synod.Consistency;
@@ -34,6 +35,24 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
         return logs.list(names.prefix()).thenApply(listed -> new TopicParts(names, listed));
     }
 
+    /** Like {@link #list}, but fails if the topic has no log. */
+    private CompletableFuture<TopicParts> listExisting()
+    {
+        return list().thenApply(parts -> Optional.of(parts).filter(found -> !found.isAbsent())
+            .orElseThrow(this::noSuchTopic));
+    }
+
+    /** Reads all groups, and runs an action with them and their store. The store is closed afterwards. */
+    <R> CompletableFuture<R> withGroups(final BiFunction<Store, StoredGroups, CompletableFuture<R>> action)
+    {
+        return logs.logAsync(names.groups()).thenCompose(log ->
+        {
+            final Store store = Store.on(log);
+            return StoredGroups.read(store, "", Consistency.LINEARIZABLE)
+                .thenCompose(stored -> action.apply(store, stored)).whenComplete((result, ex) -> store.close());
+        });
+    }
+
     SynodException noSuchTopic()
     {
         return new SynodException(
@@ -58,27 +77,16 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     /** Returns a topic with all its logs. Finishes its creation if necessary, and fails if it is damaged. */
     CompletableFuture<TopicParts> whole()
     {
-        return list().thenCompose(parts ->
-        {
-            if (parts.isAbsent())
-            {
-                throw noSuchTopic();
-            }
-            return parts.missing().isEmpty() ? CompletableFuture.completedFuture(parts) :
-                isUnfinished(parts).thenCompose(isUnfinished ->
-                    isUnfinished ? createMissing(parts).thenCompose(created -> confirmWhole()) : confirmWhole());
-        });
+        return listExisting().thenCompose(parts -> parts.missing().isEmpty() ?
+            CompletableFuture.completedFuture(parts) : isUnfinished(parts).thenCompose(isUnfinished ->
+                isUnfinished ? createMissing(parts).thenCompose(created -> confirmWhole()) : confirmWhole()));
     }
 
     /** Lists again, because another client may have finished the creation during or after the first listing. */
     private CompletableFuture<TopicParts> confirmWhole()
     {
-        return list().thenApply(parts ->
+        return listExisting().thenApply(parts ->
         {
-            if (parts.isAbsent())
-            {
-                throw noSuchTopic();
-            }
             if (!parts.missing().isEmpty())
             {
                 throw new SynodException(Reason.NO_SUCH_LOG, new TopicGap(names.topic(), parts.missing()).toString());
@@ -138,12 +146,8 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     /** Creates the missing logs, and returns their names. */
     CompletableFuture<List<String>> repair()
     {
-        return list().thenCompose(parts ->
+        return listExisting().thenCompose(parts ->
         {
-            if (parts.isAbsent())
-            {
-                throw noSuchTopic();
-            }
             if (parts.isBeingRestored())
             {
                 throw new SynodException(Reason.REJECTED, "the topic '" + names.topic() + "' is being restored: wait " +
@@ -169,14 +173,10 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
         {
             return CompletableFuture.completedFuture(null);
         }
-        return logs.logAsync(names.groups()).thenCompose(log ->
-        {
-            final Store store = Store.on(log);
-            return StoredGroups.read(store, "", Consistency.LINEARIZABLE).thenCompose(stored -> Futures.all(
-                stored.offsets().stream().filter(entry -> entry.offset().logId() == LogPosition.UNKNOWN_LOG &&
-                parts.partition(entry.partition()).isEmpty()).map(entry -> store.commit(markLost(entry))).toList()))
-                .whenComplete((marked, ex) -> store.close());
-        });
+        return withGroups((store, stored) -> Futures.all(stored.offsets().stream()
+            .filter(entry -> entry.offset().logId() == LogPosition.UNKNOWN_LOG)
+            .filter(entry -> parts.partition(entry.partition()).isEmpty())
+            .map(entry -> store.commit(markLost(entry))).toList()));
     }
 
     private static Txn markLost(final StoredGroups.Entry entry)

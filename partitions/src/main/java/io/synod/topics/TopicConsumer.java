@@ -63,7 +63,7 @@ public final class TopicConsumer implements AutoCloseable
         this.member = member;
     }
 
-    /** {@code member} is null if the consumer has no group. */
+    /** Opens a consumer that its client closes first. {@code member} is null if the consumer has no group. */
     static TopicConsumer open(final Topic topic, final Readers<?> readers, final GroupMember member)
     {
         final TopicConsumer consumer = new TopicConsumer(topic, readers, member);
@@ -120,7 +120,7 @@ public final class TopicConsumer implements AutoCloseable
             lock.lockInterruptibly();
             try
             {
-                final int delivered = step(limit);
+                final int delivered = pollOnce(limit);
                 leftNs = timeoutNs - (System.nanoTime() - startNs);
                 if (delivered > 0 || leftNs <= 0)
                 {
@@ -137,7 +137,7 @@ public final class TopicConsumer implements AutoCloseable
         }
     }
 
-    private int step(final int limit)
+    private int pollOnce(final int limit)
     {
         readers.onPoll();
         if (readers.isStopped())
@@ -146,7 +146,7 @@ public final class TopicConsumer implements AutoCloseable
         }
         try
         {
-            topic.known().follow();
+            topic.known().refreshIfDue();
             topic.known().requireComplete();
             readers.settle();
             if (member == null)
@@ -165,7 +165,7 @@ public final class TopicConsumer implements AutoCloseable
         }
     }
 
-    /** Finishes a close that a callback or another thread has begun. */
+    /** Releases the lock, but first finishes a close that a callback or another thread has begun. */
     private void unlock()
     {
         try
@@ -329,9 +329,7 @@ public final class TopicConsumer implements AutoCloseable
         readers.stop();
     }
 
-    /**
-     * Like {@link #close}, for a consumer in a simulation, between two polls. The future fails if the last commit does.
-     */
+    /** Like {@link #close}, for a simulation, between two polls. The future fails if the last commit does. */
     @Internal
     public CompletableFuture<Void> closeAsync()
     {

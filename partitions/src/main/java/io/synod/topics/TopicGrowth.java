@@ -5,15 +5,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
-import io.synod.Consistency;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
-import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.StoredGroups;
@@ -27,7 +24,7 @@ import io.synod.topics.format.TopicParts;
  */
 record TopicGrowth(TopicAssembly assembly, int wanted)
 {
-    /** Returns the topic's logs afterwards. */
+    /** Adds the partitions, and returns the topic's logs afterwards. */
     CompletableFuture<TopicParts> run()
     {
         return assembly.whole().thenCompose(parts ->
@@ -39,23 +36,18 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             }
             final CompletableFuture<?> grown =
                 wanted == parts.partitions() ? CompletableFuture.completedFuture(null) : grow(parts);
-            // Repeat this for the groups that were created meanwhile.
+            // Start the groups again, because more may have been created meanwhile.
             return grown.thenCompose(done -> startGroups(parts));
-        }).thenCompose(started -> settings().align());
-    }
-
-    private TopicSettings settings()
-    {
-        return new TopicSettings(assembly);
+        }).thenCompose(started -> new TopicSettings(assembly).align());
     }
 
     private CompletableFuture<?> grow(final TopicParts parts)
     {
         final LogInfo first = parts.template().orElseThrow();
-        return withGroups((store, stored) -> CompletableFuture.completedFuture(stored))
+        return assembly.withGroups((store, stored) -> CompletableFuture.completedFuture(stored))
             .thenAccept(this::refuseOutdatedConsumers)
             // This also fails before any log is created if a member is too old to alter logs.
-            .thenCompose(checked -> settings().alter(first, TopicLogs::readyToGrow))
+            .thenCompose(checked -> new TopicSettings(assembly).alter(first, TopicLogs::readyToGrow))
             .thenCompose(this::createPartitions)
             .thenCompose(created -> startGroups(parts))
             .thenCompose(started -> assembly.list())
@@ -93,7 +85,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
 
     private CompletableFuture<LogInfo> raiseNumber(final LogInfo partition)
     {
-        return settings().alter(partition, options -> TopicLogs.grownTo(options, wanted));
+        return new TopicSettings(assembly).alter(partition, options -> TopicLogs.grownTo(options, wanted));
     }
 
     /**
@@ -112,18 +104,8 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             {
                 final SortedMap<Integer, Integer> logIds = new TreeMap<>();
                 added.forEach(log -> logIds.put(initial + logIds.size(), log.logId()));
-                return withGroups((store, stored) -> Futures.all(stored.groups().stream()
+                return assembly.withGroups((store, stored) -> Futures.all(stored.groups().stream()
                     .map(keys -> store.commit(Txn.of(keys.startAdded(logIds)))).toList()));
             });
-    }
-
-    private <R> CompletableFuture<R> withGroups(final BiFunction<Store, StoredGroups, CompletableFuture<R>> action)
-    {
-        return assembly.logs().logAsync(assembly.names().groups()).thenCompose(log ->
-        {
-            final Store store = Store.on(log);
-            return StoredGroups.read(store, "", Consistency.LINEARIZABLE)
-                .thenCompose(stored -> action.apply(store, stored)).whenComplete((result, ex) -> store.close());
-        });
     }
 }

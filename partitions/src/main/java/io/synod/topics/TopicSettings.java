@@ -13,12 +13,13 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Changes the options of a topic's logs, with requests to the catalog only. The template changes first, and the other
- * logs are then aligned with it. So an interrupted change is completed by the next one, and concurrent changes agree.
+ * Changes the options of a topic's logs, with requests to the catalog only. The template (normally partition 0) changes
+ * first, and the other logs are then aligned with it. So an interrupted change is completed by the next one, and
+ * concurrent changes agree.
  */
 record TopicSettings(TopicAssembly assembly)
 {
-    /** Also works if the topic lacks logs. Returns its logs after the change. */
+    /** Changes all logs of the topic, even if some are missing. Returns its logs after the change. */
     CompletableFuture<TopicParts> alter(final UnaryOperator<LogOptions> change)
     {
         return assembly.list().thenCompose(parts -> alter(templateOf(parts), options ->
@@ -51,7 +52,10 @@ record TopicSettings(TopicAssembly assembly)
         });
     }
 
-    /** Lists again after each round, because a concurrent change may have been overwritten with older settings. */
+    /**
+     * Copies the template's settings to the other logs, until a listing shows that they all agree. One round is not
+     * enough, because a concurrent change may have been overwritten with older settings.
+     */
     CompletableFuture<TopicParts> align()
     {
         return assembly.list().thenCompose(parts ->

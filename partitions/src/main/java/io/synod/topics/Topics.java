@@ -35,7 +35,7 @@ import io.synod.topics.lag.PartitionEnd;
  * consumer groups. Its name follows the rules of {@link NamedLogs}, and has at most 193 characters; methods throw
  * {@link IllegalArgumentException} for any other name. Members need the artifact {@code synod-partitions}.
  * <p>
- * Instances are thread-safe and hold no resources.
+ * Instances are thread-safe and need no closing.
  */
 public final class Topics
 {

@@ -22,7 +22,7 @@ import io.synod.support.Causes;
 final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
 {
     /** How long a close waits for a request. It is safe to give up, because the position shows what was committed. */
-    private static final long PATIENCE_MS = 1000;
+    private static final long CLOSE_WAIT_MS = 1000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Topic input;
@@ -65,7 +65,10 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
         }
     }
 
-    /** {@link Producer#encode} throws in the function if a partition of an output is missing or not permitted. */
+    /**
+     * Calls the transformer. If {@link Producer#encode} throws in the user's function because an output's partition is
+     * missing or not permitted, the poll is aborted, because the record is not at fault.
+     */
     private CompletableFuture<Void> advance(final List<TopicRecord<T>> records)
     {
         try
@@ -86,7 +89,7 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     {
         try
         {
-            request.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            request.get(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS);
             return true;
         }
         catch (final TimeoutException | InterruptedException ex)
@@ -107,8 +110,9 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     }
 
     /**
-     * The appender may belong to another client. If only that client is closed, the handler must fail, which stops the
-     * listener under every policy. An abort would be mistaken for a normal close of the listener.
+     * Returns the exception that stops the listener. The appender may belong to another client. If only that client is
+     * closed, the handler must fail, which stops the listener under every policy. An abort would be mistaken for a
+     * normal close of the listener.
      */
     private RuntimeException stopFor(final SynodException failure)
     {

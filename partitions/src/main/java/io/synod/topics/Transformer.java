@@ -28,7 +28,7 @@ import io.synod.messaging.AtomicBatch;
 public final class Transformer<T>
 {
     private static final int MAX_NAME_LENGTH = 255;
-    /** Leaves space for the position. */
+    /** The most bytes of output in one batch, which leaves space for the position. */
     private static final int MAX_OUTPUT_LENGTH = AtomicBatch.MAX_LENGTH - 1024;
     /** An upper bound on the bytes that a batch adds to each command and its log's name. */
     private static final int OUTPUT_OVERHEAD = 32;
@@ -40,7 +40,7 @@ public final class Transformer<T>
     /** The last position seen in the appender, by partition. A stale position only costs a rejected batch. */
     private final Map<Integer, LogPosition> positions = new ConcurrentHashMap<>();
 
-    /** Sends no request. */
+    /** Creates the transformer, without a request to the cluster. */
     public Transformer(
         final Topic input, final String group, final AtomicAppender appender,
         final Function<TopicRecord<T>, List<EncodedRecord>> function)
@@ -112,7 +112,7 @@ public final class Transformer<T>
             stored -> input.partitionLog(partition).endSequence().thenRun(() -> positions.put(partition, stored)));
     }
 
-    /** Returns the position after the last record whose outputs were added. */
+    /** Adds the records' outputs to the batch while they fit. Returns the position after the last of those records. */
     private LogPosition fill(final AtomicBatch batch, final LogPosition stored, final List<TopicRecord<T>> records)
     {
         LogPosition next = stored;

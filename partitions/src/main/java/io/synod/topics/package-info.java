@@ -4,7 +4,8 @@
  * the partition, so records with the same key keep their order. The consumers of a group share the partitions, and
  * the cluster stores how far the group has got.
  *
- * <p>May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.store},
- * {@code io.synod.recipes}, {@code io.synod.messaging} and the client of {@code node}.
+ * <p>May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.store}, {@code
+ * io.synod.recipes}, {@code io.synod.messaging} and the API of {@code node}. It shares the internal {@code Attempts}
+ * and {@code ErrorReports} with log listeners, so that an error policy means the same for both.
  */
 package io.synod.topics;

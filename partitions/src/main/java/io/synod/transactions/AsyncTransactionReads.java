@@ -9,9 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 
-/**
- * Like {@link TransactionReads}, but reads do not block, and several may be in flight. Any thread may use this object.
- */
+/** Like {@link TransactionReads}, but reads do not block, and several may be in flight. It is thread-safe. */
 public interface AsyncTransactionReads
 {
     /**

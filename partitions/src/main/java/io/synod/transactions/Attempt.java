@@ -71,10 +71,7 @@ final class Attempt extends Reads implements AsyncTransaction
         }
     }
 
-    /**
-     * Whether a log was dropped or restored during this attempt. Such a log reuses revisions, so it cannot validate the
-     * earlier reads.
-     */
+    /** Whether a log was dropped or restored during this attempt. It reuses revisions, so reads cannot be checked. */
     boolean isOutdated()
     {
         return lostLogs != client.lostLogs();
@@ -125,7 +122,7 @@ final class Attempt extends Reads implements AsyncTransaction
         if (marksLength + buffer.length() > PartitionedStore.MAX_TRANSACTION_LENGTH ||
             keysRead > PartitionedStore.MAX_KEYS_READ)
         {
-            throw doom(tooLong());
+            throw setFailure(tooLong());
         }
     }
 
@@ -186,10 +183,10 @@ final class Attempt extends Reads implements AsyncTransaction
         return (isReverse ? link.queryUpgraded(query, this::isOver) : link.query(query, this::isOver))
             .thenCompose(response -> response.verdict() == Verdict.MOVED ?
                 client.onMoved(link, tries, this::isOver).thenApply(learned -> null) :
-                CompletableFuture.completedFuture(note(response, span)));
+                CompletableFuture.completedFuture(recordRead(response, span)));
     }
 
-    private synchronized Page note(final PartitionLink.Response response, final Span span)
+    private synchronized Page recordRead(final PartitionLink.Response response, final Span span)
     {
         checkOpen();
         if (response.verdict() != Verdict.OK)

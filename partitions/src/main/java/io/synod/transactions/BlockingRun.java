@@ -9,6 +9,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
+import org.agrona.LangUtil;
+
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
@@ -40,7 +42,7 @@ final class BlockingRun<T>
     private T finish()
     {
         final CompletableFuture<T> result = run.start();
-        // Any task wakes the caller.
+        // Queue a task that does nothing, to wake the caller.
         result.whenComplete((value, thrown) -> tasks.add(result::isDone));
         while (!result.isDone())
         {
@@ -69,13 +71,9 @@ final class BlockingRun<T>
     private static <V> V valueOf(final CompletableFuture<V> future)
     {
         final Throwable failure = Causes.unwrap(future.handle((value, thrown) -> thrown).join());
-        if (failure instanceof RuntimeException unchecked)
+        if (failure instanceof RuntimeException || failure instanceof Error)
         {
-            throw unchecked;
-        }
-        if (failure instanceof Error error)
-        {
-            throw error;
+            LangUtil.rethrowUnchecked(failure);
         }
         return future.join();
     }

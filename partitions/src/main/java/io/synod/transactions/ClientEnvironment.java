@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.support.Daemon;
+
 /**
  * The threads, clock and random numbers of a client.
  *
@@ -35,22 +37,16 @@ record ClientEnvironment(
     /** The threads that all clients share. They exist only while there are tasks, so nothing needs closing. */
     private static final class Shared
     {
-        private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, Shared::newThread);
-        private static final Executor WORKERS = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), Shared::newThread);
+        private static final Daemon THREADS = new Daemon("synod-transactions");
+        private static final ScheduledThreadPoolExecutor TIMER = new ScheduledThreadPoolExecutor(1, THREADS);
+        private static final Executor WORKERS =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), THREADS);
 
         static
         {
             TIMER.setKeepAliveTime(1, TimeUnit.SECONDS);
             TIMER.allowCoreThreadTimeOut(true);
             TIMER.setRemoveOnCancelPolicy(true);
-        }
-
-        private static Thread newThread(final Runnable task)
-        {
-            final Thread thread = new Thread(task, "synod-transactions");
-            thread.setDaemon(true);
-            return thread;
         }
     }
 

@@ -13,7 +13,7 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** Sends one attempt to its coordinator, and finds out the outcome. It never sends the same id twice. */
+/** Sends one attempt to its coordinating partition, and finds out the outcome. It never sends an id twice. */
 final class Commit
 {
     private static final Pattern ID = Pattern.compile("(\\p{XDigit}{1,16}-){2}\\p{XDigit}{1,16}@[0-9]{1,4}");
@@ -95,7 +95,7 @@ final class Commit
         final PartitionVerdict pending = new PartitionVerdict(Verdict.PENDING, coordinator.number);
         return StoreClient.repeat(tries -> coordinator.submit(Wire.begin(Wire.RESOLVE, id), isAbandoned)
             .thenApply(PartitionLink.Response::ruling)
-            .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) ?
+            .exceptionallyCompose(thrown -> PartitionLink.isTransient(thrown) ?
                 CompletableFuture.completedFuture(pending) : CompletableFuture.failedFuture(thrown))
             .thenCompose(ruling -> ruling.verdict() != Verdict.PENDING || isAbandoned.getAsBoolean() ?
                 CompletableFuture.completedFuture(ruling) : client.environment.backOff(tries).thenApply(due -> null)));
@@ -111,10 +111,9 @@ final class Commit
         {
             case OK -> CompletableFuture.completedFuture(TransactionOutcome.COMMITTED);
             case UNKNOWN -> CompletableFuture.completedFuture(TransactionOutcome.UNKNOWN);
-            case FENCED -> StoreClient.repeat(tries -> client.describe(coordinator, isAbandoned)
-                .thenApply(found -> found.isUnused() ? TransactionOutcome.UNKNOWN : TransactionOutcome.ABORTED)
-                .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) && !isAbandoned.getAsBoolean() ?
-                    client.environment.backOff(tries).thenApply(due -> null) : CompletableFuture.failedFuture(thrown)));
+            case FENCED -> StoreClient
+                .repeat(tries -> client.retrying(client.describe(coordinator, isAbandoned), tries, isAbandoned))
+                .thenApply(found -> found.isUnused() ? TransactionOutcome.UNKNOWN : TransactionOutcome.ABORTED);
             default -> CompletableFuture.completedFuture(TransactionOutcome.ABORTED);
         });
     }

@@ -16,17 +16,14 @@ import io.synod.transactions.protocol.Wire;
 
 /**
  * A transaction's place in the queue for contended keys. After a conflict, the transaction claims all keys that it has
- * touched, and waits until they have no locks and no claims with an earlier ticket. It keeps its ticket across
- * attempts, so it eventually becomes the first in the queue.
+ * touched, and waits until they have no locks and no claims with an earlier ticket. A ticket is a timestamp that orders
+ * the queue. The transaction keeps its ticket across attempts, so it eventually becomes the first in the queue.
  */
 final class ConflictWait
 {
     private static final int MAX_SPAN_BYTES = 8 << 10;
     private static final long STUCK_PAUSE_NS = 200_000_000L;
-    /**
-     * The age at which claims are renewed. They expire after one second, and a waiting query can delay their renewal by
-     * 300 ms.
-     */
+    /** The age at which claims are renewed. They last one second, and a waiting query can delay renewal by 300 ms. */
     private static final long RENEW_AFTER_NS = 450_000_000L;
 
     final Stamp ticket;

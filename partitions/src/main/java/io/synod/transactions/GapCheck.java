@@ -15,18 +15,11 @@ import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Detects partitions that were dropped or replaced. Partition 0 must be the store's oldest log. Each other partition
- * must start where its predecessor in key order ends, and that predecessor records its number.
+ * Detects gaps in a store: partitions that were dropped or replaced. Partition 0 must be the store's oldest log. Each
+ * other partition must start where its predecessor in key order ends, and that predecessor records its number.
  */
-final class GapCheck
+record GapCheck(StoreClient client)
 {
-    private final StoreClient client;
-
-    GapCheck(final StoreClient client)
-    {
-        this.client = client;
-    }
-
     /**
      * Checks that partition 0 exists, and has the lowest log id, as the oldest log must. {@code partitions} are the
      * store's logs, sorted by name.

@@ -69,10 +69,7 @@ final class PartitionLink
         return lostLogs.get();
     }
 
-    /**
-     * Records that the client knows an outcome. The next commit includes the id, and the partition then deletes its
-     * record.
-     */
+    /** Records that the client knows an outcome. The next commit lets the partition delete its record. */
     void onSeen(final Stamp id)
     {
         seen.add(id);
@@ -152,7 +149,7 @@ final class PartitionLink
                 {
                     client.forget(this, null);
                 }
-                return (isReplaced || isPassing(thrown)) && isNotSent(thrown) && !isAbandoned.getAsBoolean() ?
+                return (isReplaced || isTransient(thrown)) && isNotSent(thrown) && !isAbandoned.getAsBoolean() ?
                     environment.backOff(tries).thenCompose(due -> send(request, isAbandoned, tries + 1)) :
                     CompletableFuture.failedFuture(thrown);
             });
@@ -214,7 +211,7 @@ final class PartitionLink
         return thrown != null && (thrown instanceof GapException || isGap(thrown.getCause()));
     }
 
-    static boolean isPassing(final Throwable thrown)
+    static boolean isTransient(final Throwable thrown)
     {
         return Causes.unwrap(thrown) instanceof RejectedExecutionException ||
             SynodException.failureOf(thrown).filter(failure -> failure.reason().isTransient()).isPresent();

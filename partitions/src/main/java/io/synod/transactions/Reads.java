@@ -20,8 +20,8 @@ import io.synod.transactions.protocol.ReadMark;
 import io.synod.transactions.protocol.Span;
 
 /**
- * Base class for the reads of a transaction attempt or a snapshot. It fetches spans page by page, and rejects all calls
- * after the first failure.
+ * Base class for the reads of a transaction attempt or a snapshot. It fetches spans (key ranges) page by page, and
+ * rejects all calls after the first failure.
  */
 abstract class Reads implements AsyncTransactionReads
 {
@@ -37,22 +37,20 @@ abstract class Reads implements AsyncTransactionReads
     }
 
     private final Queue<CompletableFuture<?>> reading = new ArrayDeque<>(4);
-    /**
-     * Set if a read has failed or a limit was exceeded. The failure decides the outcome even if the function catches
-     * it.
-     */
+    /** The first failed read or exceeded limit. It decides the outcome even if the function catches it. */
     private RuntimeException failure;
     private volatile boolean isOver;
 
-    /**
-     * Reads the first or the last keys of a span from one partition. A null result means that the caller must retry.
-     */
+    /** Reads the first or last keys of a span from one partition. A null result means that the caller must retry. */
     abstract CompletableFuture<Page> readPage(Span span, int mostKeys, boolean isReverse, int tries);
 
     abstract CompletableFuture<List<KeyValue>> list(Span span, int mostKeys, boolean isReverse);
 
     /** Completes a read's future, which resumes the user's function. */
-    abstract void deliver(CompletableFuture<List<KeyValue>> read, List<KeyValue> found);
+    void deliver(final CompletableFuture<List<KeyValue>> read, final List<KeyValue> found)
+    {
+        read.complete(found);
+    }
 
     static byte[] checked(final byte[] key)
     {
@@ -64,7 +62,7 @@ abstract class Reads implements AsyncTransactionReads
         return key.clone();
     }
 
-    /** Returns null if the range is empty. */
+    /** Copies and checks a range; null if it is empty. */
     static Span spanOf(final KeyRange range)
     {
         Objects.requireNonNull(range, "range must not be null");
@@ -181,7 +179,7 @@ abstract class Reads implements AsyncTransactionReads
     }
 
     /** Makes all later calls fail, and returns the failure. */
-    final synchronized RuntimeException doom(final RuntimeException why)
+    final synchronized RuntimeException setFailure(final RuntimeException why)
     {
         failure = why;
         return why;

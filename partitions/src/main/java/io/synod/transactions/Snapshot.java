@@ -17,7 +17,7 @@ import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** Reads each key from the partition that had it when the snapshot read began, even after a split. */
+/** The reads of an open snapshot. Each key is read from the partition that had it at the start, even after a split. */
 final class Snapshot extends Reads
 {
     /** The keys of one partition, and their state. */
@@ -47,12 +47,6 @@ final class Snapshot extends Reads
     }
 
     @Override
-    void deliver(final CompletableFuture<List<KeyValue>> read, final List<KeyValue> found)
-    {
-        read.complete(found);
-    }
-
-    @Override
     CompletableFuture<Page> readPage(final Span span, final int mostKeys, final boolean isReverse, final int tries)
     {
         final Part part = (!isReverse ? parts.floorEntry(span.from()) :
@@ -60,7 +54,7 @@ final class Snapshot extends Reads
         final FieldWriter query = Wire.begin(Wire.READ_AT);
         span.within(part.span).write(query);
         part.point.write(query.writeInt(mostKeys).writeBoolean(isReverse));
-        return client.patiently(part.link.queryUpgraded(query, this::isOver), tries, this::isOver)
+        return client.retrying(part.link.queryUpgraded(query, this::isOver), tries, this::isOver)
             .handle((response, thrown) ->
             {
                 if (thrown != null && !Causes.hasReason(thrown, Reason.NO_SUCH_LOG) &&

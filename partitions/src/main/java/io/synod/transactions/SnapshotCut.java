@@ -22,7 +22,7 @@ final class SnapshotCut
 {
     /** Each partition's first report. */
     private final Map<Integer, Progress> first;
-    /** The traces of committed transactions, by transaction and partition. */
+    /** What the partitions have recorded about committed transactions, by transaction and partition. */
     private final Map<Stamp, Map<Integer, Progress.Trace>> commits = new TreeMap<>();
     private final Set<Stamp> chosen = new HashSet<>();
     /** By partition: the position up to which the snapshot includes everything, and the revision at that position. */

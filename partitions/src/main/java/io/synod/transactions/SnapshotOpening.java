@@ -27,7 +27,7 @@ import io.synod.transactions.protocol.Wire;
  * One attempt to open a snapshot read. It queries the progress of all partitions in rounds, and sends no command. The
  * first round determines what the snapshot must include. The second finds the candidates: transactions that, at the
  * time of the first round, may have been applied in only some of their partitions. Further rounds wait for their
- * outcomes.
+ * outcomes. A trace is a partition's record of one transaction.
  */
 final class SnapshotOpening
 {
@@ -53,7 +53,7 @@ final class SnapshotOpening
     static CompletableFuture<Optional<Snapshot>> open(final StoreClient client, final BooleanSupplier isAbandoned)
     {
         return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)
-            .exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) || PartitionLink.isStale(thrown) ||
+            .exceptionallyCompose(thrown -> PartitionLink.isTransient(thrown) || PartitionLink.isStale(thrown) ||
                 Causes.hasReason(thrown, Reason.CLUSTER_REPLACED) ?
                 CompletableFuture.completedFuture(Optional.empty()) : CompletableFuture.failedFuture(thrown))
             .thenCompose(opened -> opened.isPresent() || isAbandoned.getAsBoolean() ?
@@ -65,7 +65,7 @@ final class SnapshotOpening
         client.linksOf(Span.ALL).forEach(link -> lostLogs.put(link.number, link.lostLogs()));
         return askAll(lostLogs.keySet()).thenCompose(reports ->
         {
-            final int beforeGap = follow(reports);
+            final int beforeGap = findGap(reports);
             return beforeGap == Wire.NOBODY ? StoreClient.repeat(this::nextRound) :
                 client.onMoved(client.link(beforeGap), tries, isAbandoned).thenApply(learned -> Optional.empty());
         });
@@ -94,10 +94,10 @@ final class SnapshotOpening
     }
 
     /**
-     * Follows the chain of partitions from the first key. Returns the partition whose successor is unknown or does not
-     * start at its limit, or {@link Wire#NOBODY} if the chain covers all keys.
+     * Follows the partitions in key order, from the first key. Returns the partition whose successor is unknown or does
+     * not start at its limit, or {@link Wire#NOBODY} if the partitions cover all keys.
      */
-    private int follow(final Map<Integer, Progress> reports)
+    private int findGap(final Map<Integer, Progress> reports)
     {
         int partition = 0;
         for (Progress report = reports.get(0); report.next() != Wire.NOBODY; report = reports.get(partition))
@@ -114,7 +114,7 @@ final class SnapshotOpening
         return Wire.NOBODY;
     }
 
-    /** The result is null if another round is needed, and empty if this attempt has failed. */
+    /** Runs a later round. The result is null if another round is needed, and empty if this attempt has failed. */
     private CompletableFuture<Optional<Snapshot>> nextRound(final int round)
     {
         return askAll(first.keySet()).thenCompose(reports ->

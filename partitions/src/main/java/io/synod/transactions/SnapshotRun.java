@@ -14,15 +14,9 @@ import io.synod.support.Causes;
 
 /** Opens a snapshot, and runs a function on it once. */
 @SuppressWarnings("FutureReturnValueIgnored")
-final class SnapshotRun<T> implements Run<T>
+final class SnapshotRun<T> extends Run<T>
 {
-    private final CompletableFuture<T> result = new CompletableFuture<>();
     private final AtomicBoolean isEnded = new AtomicBoolean();
-    private final StoreClient client;
-    private final long timeoutNs;
-    private final long startNs;
-    /** The executor that completes the result, and therefore runs the caller's callbacks. */
-    private final Executor callbacks;
     private final Function<AsyncTransactionReads, CompletionStage<T>> function;
     private volatile Snapshot snapshot;
     private volatile long watchKey;
@@ -33,11 +27,8 @@ final class SnapshotRun<T> implements Run<T>
         final Executor callbacks,
         final Function<AsyncTransactionReads, CompletionStage<T>> function)
     {
-        this.client = client;
-        this.timeoutNs = timeoutNs;
-        this.callbacks = callbacks;
+        super(client, timeoutNs, callbacks);
         this.function = function;
-        startNs = client.environment.clock().nanoTime();
     }
 
     @Override
@@ -100,12 +91,6 @@ final class SnapshotRun<T> implements Run<T>
         {
             snapshot.fail(failure);
         }
-    }
-
-    @Override
-    public boolean isOverdue(final long nowNs)
-    {
-        return nowNs - startNs >= timeoutNs;
     }
 
     @Override

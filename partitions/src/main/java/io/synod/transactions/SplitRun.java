@@ -19,10 +19,7 @@ final class SplitRun
     private final StoreClient client;
     private final byte[] key;
     private int target = Wire.NOBODY;
-    /**
-     * Whether the owner may have offered keys to the target. A partition accepts only one offer, so a retry then needs
-     * a new target.
-     */
+    /** Whether the owner may have made its offer. A target accepts only one, so a retry then needs a new target. */
     private boolean wasOffered;
 
     SplitRun(final StoreClient client, final byte[] key)
@@ -34,7 +31,7 @@ final class SplitRun
     CompletableFuture<Void> start()
     {
         StoreClient.forward(StoreClient.repeat(tries -> step().exceptionallyCompose(thrown ->
-                PartitionLink.isPassing(thrown) || Causes.hasReason(thrown, Reason.LOG_EXISTS) ?
+                PartitionLink.isTransient(thrown) || Causes.hasReason(thrown, Reason.LOG_EXISTS) ?
                 CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(thrown))
             .thenCompose(isDone -> isDone || result.isDone() ? CompletableFuture.completedFuture(true) :
                 client.environment.backOff(tries).thenApply(due -> null)))

@@ -13,17 +13,10 @@ import io.synod.messaging.Messaging;
 import io.synod.transactions.protocol.Wire;
 
 /** Finds, creates and drops the logs of a store. */
-final class StoreAdmin
+record StoreAdmin(StoreClient client)
 {
     /** The timeout for discovering a partition, so that one without a quorum does not block the use of the others. */
     private static final long DISCOVERY_NS = 1_000_000_000L;
-
-    private final StoreClient client;
-
-    StoreAdmin(final StoreClient client)
-    {
-        this.client = client;
-    }
 
     /** Creates partition 0, but only if the store has no partition at all, because a new partition 0 owns all keys. */
     static CompletableFuture<?> create(final NamedLogs logs, final String name, final LogOptions options)

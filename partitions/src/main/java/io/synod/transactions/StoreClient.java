@@ -166,7 +166,7 @@ final class StoreClient
     CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
     {
         final long asked = lostLogs();
-        return repeat(tries -> patiently(logs.isUpgraded(), tries, isAbandoned)).thenAccept(isUpgraded ->
+        return repeat(tries -> retrying(logs.isUpgraded(), tries, isAbandoned)).thenAccept(isUpgraded ->
         {
             if (!isUpgraded)
             {
@@ -178,10 +178,10 @@ final class StoreClient
     }
 
     /** For {@link #repeat}: after a transient failure, it waits and returns null, so that the request is repeated. */
-    <T> CompletableFuture<T> patiently(
+    <T> CompletableFuture<T> retrying(
         final CompletableFuture<T> request, final int tries, final BooleanSupplier isAbandoned)
     {
-        return request.exceptionallyCompose(thrown -> PartitionLink.isPassing(thrown) && !isAbandoned.getAsBoolean() ?
+        return request.exceptionallyCompose(thrown -> PartitionLink.isTransient(thrown) && !isAbandoned.getAsBoolean() ?
             environment.backOff(tries).thenApply(due -> null) : CompletableFuture.failedFuture(thrown));
     }
 
@@ -216,8 +216,8 @@ final class StoreClient
     }
 
     /**
-     * Returns a ticket that is later than all tickets that this client has seen, as with a Lamport clock. The time
-     * alone would not ensure that, because the partitions' clocks differ.
+     * Returns a ticket (see {@link ConflictWait}) that is later than all tickets that this client has seen, as with a
+     * Lamport clock. The time alone would not ensure that, because the partitions' clocks differ.
      */
     Stamp newTicket(final PartitionLink link)
     {
@@ -229,9 +229,7 @@ final class StoreClient
         lastTicketNs.accumulateAndGet(Math.min(bornNs, Stamp.LAST.bornNs() - 2), Math::max);
     }
 
-    /**
-     * Registers a run for deadline checks. One timer checks all deadlines, which is cheaper than one per transaction.
-     */
+    /** Registers a run for deadline checks. One timer for all runs is cheaper than one per transaction. */
     long watch(final Run<?> run)
     {
         final long key = numbers.incrementAndGet();

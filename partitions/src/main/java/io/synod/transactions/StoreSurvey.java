@@ -42,8 +42,8 @@ final class StoreSurvey
         final StoreSurvey survey = new StoreSurvey(client, looksForGaps);
         final List<PartitionLink> links =
             logs.stream().map(log -> client.link(Wire.partitionOf(client.prefix, log.name()))).toList();
-        links.forEach(link -> survey.note(link, Optional.empty()));
-        GapCheck.ofFirst(client.name, logs).ifPresent(survey::note);
+        links.forEach(link -> survey.record(link, Optional.empty()));
+        GapCheck.ofFirst(client.name, logs).ifPresent(survey::record);
         final Future<?> timer = client.environment.schedule(timeoutNs, () -> survey.result.complete(survey));
         StoreClient.forward(
             StoreClient.all(links.stream().map(survey::ask).toList()).thenApply(asked -> survey), survey.result);
@@ -54,7 +54,7 @@ final class StoreSurvey
     {
         return tolerate(link, client.describe(link, result::isDone).thenCompose(description ->
         {
-            note(link, Optional.of(description));
+            record(link, Optional.of(description));
             final GapCheck check = new GapCheck(client);
             return !looksForGaps ? CompletableFuture.completedFuture(null) : CompletableFuture.allOf(
                 tolerate(link, check.checkNext(link, description, result::isDone)),
@@ -68,14 +68,14 @@ final class StoreSurvey
         {
             if (Causes.unwrap(thrown) instanceof GapException gap)
             {
-                note(gap);
+                record(gap);
             }
             else if (Causes.hasReason(thrown, Reason.NO_SUCH_LOG))
             {
                 // A split drops an unused target, which may have happened after the logs were listed.
                 remove(link);
             }
-            else if (!PartitionLink.isPassing(thrown) && !Causes.hasReason(thrown, Reason.QUERY_FAILED) &&
+            else if (!PartitionLink.isTransient(thrown) && !Causes.hasReason(thrown, Reason.QUERY_FAILED) &&
                 !Causes.hasReason(thrown, Reason.NO_STATE_MACHINE))
             {
                 return CompletableFuture.failedFuture(thrown);
@@ -84,12 +84,12 @@ final class StoreSurvey
         });
     }
 
-    private synchronized void note(final PartitionLink link, final Optional<Description> description)
+    private synchronized void record(final PartitionLink link, final Optional<Description> description)
     {
         found.put(link.number, description);
     }
 
-    private synchronized void note(final GapException gap)
+    private synchronized void record(final GapException gap)
     {
         gaps.putIfAbsent(gap.partition(), gap);
     }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.synod.store.KeyRange;
@@ -74,6 +75,19 @@ public interface TransactionReads
      */
     default Stream<KeyValue> stream(final KeyRange range)
     {
-        return PagedKeys.stream(this, Objects.requireNonNull(range, "range must not be null"));
+        Objects.requireNonNull(range, "range must not be null");
+        final int pageKeys = 512;
+        final UnaryOperator<List<KeyValue>> nextPage = page ->
+        {
+            if (!page.isEmpty() && page.size() < pageKeys)
+            {
+                return null;
+            }
+            final KeyRange rest = page.isEmpty() ? range : range.after(page.get(pageKeys - 1).keyBytes());
+            final List<KeyValue> next = list(rest, pageKeys);
+            return next.isEmpty() ? null : next;
+        };
+        // Begin with an empty page, so that nothing is read until the stream is consumed.
+        return Stream.iterate(List.of(), Objects::nonNull, nextPage).flatMap(List::stream);
     }
 }

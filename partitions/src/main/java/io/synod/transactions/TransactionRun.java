@@ -13,7 +13,6 @@ import java.util.function.Function;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.failure.Reason;
-import io.synod.failure.SynodFailure;
 import io.synod.support.Causes;
 import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
@@ -29,28 +28,22 @@ import io.synod.transactions.protocol.Wire;
  * that completed it. Only {@link #stop} runs concurrently, so the lock guards only whether a commit is in doubt.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
-final class TransactionRun<T> implements Run<T>
+final class TransactionRun<T> extends Run<T>
 {
     /** The maximum length of a read check, which leaves space for the query's header. */
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
     /** Limits claim renewals, so that an attempt that waits for a partition without a quorum soon loses its claims. */
     private static final int MAX_RENEWALS = 8;
-    /** About how long claims last, including all their renewals. */
+    /** About how long claims on contended keys (see {@link ConflictWait}) last, including all their renewals. */
     private static final long MAX_CLAIMED_NS = 5_000_000_000L;
     private static final PartitionVerdict STALE = new PartitionVerdict(Verdict.STALE, Wire.NOBODY);
 
-    private final CompletableFuture<T> result = new CompletableFuture<>();
-    private final StoreClient client;
-    private final long timeoutNs;
-    private final long startNs;
-    /** The executor that completes the result, and therefore runs the caller's callbacks. */
-    private final Executor callbacks;
     private final boolean isNested = Attempt.isInFunction();
     private final Function<Attempt, CompletionStage<T>> function;
     private final BooleanSupplier isAbandoned = this::isAbandoned;
     private final AtomicInteger attempts = new AtomicInteger();
     private volatile Attempt attempt;
-    private volatile ConflictWait turn;
+    private volatile ConflictWait conflictWait;
     private volatile PartitionVerdict lastRuling;
     private volatile boolean isStopped;
     private final AtomicInteger renewalsLeft = new AtomicInteger();
@@ -69,11 +62,8 @@ final class TransactionRun<T> implements Run<T>
         final Executor callbacks,
         final Function<Attempt, CompletionStage<T>> function)
     {
-        this.callbacks = callbacks;
-        this.client = client;
-        this.timeoutNs = timeoutNs;
+        super(client, timeoutNs, callbacks);
         this.function = function;
-        startNs = client.environment.clock().nanoTime();
     }
 
     @Override
@@ -99,7 +89,7 @@ final class TransactionRun<T> implements Run<T>
         }
         attempts.incrementAndGet();
         attemptNs = client.environment.clock().nanoTime();
-        if (turn != null && !isSlow)
+        if (conflictWait != null && !isSlow)
         {
             renewalsLeft.set(MAX_RENEWALS);
         }
@@ -154,10 +144,7 @@ final class TransactionRun<T> implements Run<T>
         return part.reads().stream().mapToInt(ReadMark::length).sum() <= MAX_CHECK_LENGTH;
     }
 
-    /**
-     * Validates the reads without a commit. All reads have finished before any check begins, so there is an instant at
-     * which all were valid.
-     */
+    /** Validates the reads without a commit. All reads end before any check begins, so all were valid at once. */
     private Void check(final List<TxnPart> parts)
     {
         return then(StoreClient.all(parts.stream().map(part ->
@@ -195,7 +182,8 @@ final class TransactionRun<T> implements Run<T>
             }
             inDoubt = attempt.isReadOnly() ? null : commit;
         }
-        return then(commit.send(turn == null ? Stamp.LAST : turn.ticket, parts, isAbandoned, attempt::isOutdated),
+        final Stamp ticket = conflictWait == null ? Stamp.LAST : conflictWait.ticket;
+        return then(commit.send(ticket, parts, isAbandoned, attempt::isOutdated),
             ruling -> onRuling(commit, parts, ruling));
     }
 
@@ -235,7 +223,7 @@ final class TransactionRun<T> implements Run<T>
         renewalsLeft.set(0);
         final CompletableFuture<?> mayStart = switch (ruling.verdict())
         {
-            case CONFLICT, PENDING -> awaitTurn();
+            case CONFLICT, PENDING -> awaitAfterConflict();
             case MOVED -> client.onMoved(client.link(ruling.partition()), attempts.get(), isAbandoned);
             case FULL -> throw new TransactionAbortedException(Reason.LIMIT_REACHED, "a member has no heap for more " +
                 "keys in " + client.prefix + ruling.partition() + ": delete keys, or raise the members' -Xmx", null);
@@ -255,23 +243,23 @@ final class TransactionRun<T> implements Run<T>
      * Waits before the next attempt. A slow function only backs off, because its claims would stall other transactions,
      * and still expire before it commits.
      */
-    private CompletableFuture<?> awaitTurn()
+    private CompletableFuture<?> awaitAfterConflict()
     {
         if (isSlow)
         {
-            if (turn != null)
+            if (conflictWait != null)
             {
-                turn.release(List.of());
+                conflictWait.release(List.of());
             }
             return client.environment.backOff(attempts.get() - 1);
         }
         final Footprint touched = attempt.footprint();
-        if (turn == null)
+        if (conflictWait == null)
         {
             final PartitionLink any = client.linkOf(touched.spans().findFirst().orElseThrow().from());
-            turn = new ConflictWait(client, client.newTicket(any), isAbandoned);
+            conflictWait = new ConflictWait(client, client.newTicket(any), isAbandoned);
         }
-        return turn.await(touched);
+        return conflictWait.await(touched);
     }
 
     private <V> Void then(final CompletableFuture<V> future, final Function<V, Void> next)
@@ -291,9 +279,9 @@ final class TransactionRun<T> implements Run<T>
     private Void cleanUp(final List<TxnPart> committed)
     {
         client.unwatch(watchKey);
-        if (turn != null)
+        if (conflictWait != null)
         {
-            turn.release(committed);
+            conflictWait.release(committed);
         }
         return null;
     }
@@ -311,7 +299,7 @@ final class TransactionRun<T> implements Run<T>
         }
         else
         {
-            stop(reasonOf(cause), String.valueOf(cause.getMessage()), cause);
+            stop(Causes.reasonOf(cause), String.valueOf(cause.getMessage()), cause);
         }
         return null;
     }
@@ -336,27 +324,16 @@ final class TransactionRun<T> implements Run<T>
     {
         final Throwable cause = Causes.unwrap(thrown);
         return cause instanceof TransactionAbortedException known ? known :
-            new TransactionAbortedException(reasonOf(cause), String.valueOf(cause.getMessage()), cause);
-    }
-
-    private static Reason reasonOf(final Throwable cause)
-    {
-        return cause instanceof SynodFailure failure ? failure.reason() : Reason.FAULTED;
+            new TransactionAbortedException(Causes.reasonOf(cause), String.valueOf(cause.getMessage()), cause);
     }
 
     @Override
     public void renewClaims()
     {
-        if (renewalsLeft.get() > 0 && turn.isRenewalDue() && renewalsLeft.getAndDecrement() > 0)
+        if (renewalsLeft.get() > 0 && conflictWait.isRenewalDue() && renewalsLeft.getAndDecrement() > 0)
         {
-            turn.renew();
+            conflictWait.renew();
         }
-    }
-
-    @Override
-    public boolean isOverdue(final long nowNs)
-    {
-        return nowNs - startNs >= timeoutNs;
     }
 
     @Override

@@ -143,9 +143,7 @@ final class WriteBuffer
         length = 0;
     }
 
-    /**
-     * Returns the key's value after the attempt's writes and range deletes; null if that depends on the stored value.
-     */
+    /** Returns the key's value after the attempt's writes and range deletes; null if it depends on the stored one. */
     KeyWrite known(final byte[] key)
     {
         final KeyWrite write = writes.get(key);
@@ -200,7 +198,7 @@ final class WriteBuffer
         };
     }
 
-    /** Returns null for a delete. */
+    /** Converts a buffered write to the result of a read; null for a delete. */
     static KeyValue valueOf(final KeyWrite own)
     {
         return own.value() == null ? null : KeyValue.of(own.key().clone(), own.value().clone(), 0, 0, 0);

@@ -180,7 +180,7 @@ public final class AtomicSeeds
         private List<Long> read(final int from, final int limit)
         {
             final List<Long> values = new ArrayList<>();
-            final TargetReader reader = new TargetReader(((TargetMachine)target)::counts,
+            final TargetReader reader = new TargetReader(((TargetMachine)target)::isValid,
                 (sequence, timeNs, session, buffer, offset, length) ->
                     values.add(new FieldReader(buffer, offset, length).readLong()));
             commands.subList(from, limit).forEach(command ->

@@ -214,11 +214,11 @@ class MessagingTest
         final StateLimit limit = machines.get(0).limit();
         final Caller user = new Caller("app", "", true, true, false);
         final Caller administrator = new Caller("ops", "", true, true, true);
-        for (final int kind : new int[]{Envelope.DELIVER, Envelope.ACKNOWLEDGE, Envelope.HOLD, Envelope.RELEASE})
+        for (final int kind : new int[]{Envelope.DELIVER, Envelope.ACKNOWLEDGE, Envelope.PAUSE, Envelope.RELEASE})
         {
             final byte[] request = Envelope.begin(kind).writeLong(1).toBytes();
             assertFalse(isAllowed(limit, user, request));
-            assertEquals(kind >= Envelope.HOLD, isAllowed(limit, administrator, request));
+            assertEquals(kind >= Envelope.PAUSE, isAllowed(limit, administrator, request));
         }
         assertTrue(isAllowed(limit, user, Relay.send("b", 0)));
     }
@@ -243,7 +243,7 @@ class MessagingTest
             final byte[] bytes = Arrays.copyOf(whole, 9 + host.random().nextInt(whole.length - 9));
             bytes[8 + host.random().nextInt(bytes.length - 8)] = (byte)(host.random().nextInt(12) - 2);
             return host.logs().log("a").submitAsync(bytes)
-                .thenAccept(reply -> assertTrue(Envelope.isOne(new UnsafeBuffer(reply), 0, reply.length)));
+                .thenAccept(reply -> assertTrue(Envelope.isEnvelope(new UnsafeBuffer(reply), 0, reply.length)));
         }).toArray(CompletableFuture<?>[]::new)));
     }
 

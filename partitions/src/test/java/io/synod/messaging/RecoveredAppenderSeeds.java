@@ -179,7 +179,7 @@ public final class RecoveredAppenderSeeds
         final TargetMachine target = new TargetMachine("appender");
         copy.replay(target);
         final List<Long> ids = new ArrayList<>();
-        final TargetReader reader = new TargetReader(target::counts,
+        final TargetReader reader = new TargetReader(target::isValid,
             (sequence, timeNs, session, buffer, offset, length) ->
                 ids.add(new FieldReader(buffer, offset, length).readLong()));
         long sequence = 0;

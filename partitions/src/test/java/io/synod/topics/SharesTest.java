@@ -70,9 +70,9 @@ class SharesTest
         final long[] targets = Shares.targets(consumers, owners);
         for (int partition = 0; partition < owners.length; partition++)
         {
-            if (owners[partition] == consumer || owners[partition] == Shares.NOBODY)
+            if (owners[partition] == consumer || owners[partition] == Shares.NO_OWNER)
             {
-                owners[partition] = targets[partition] == consumer ? consumer : Shares.NOBODY;
+                owners[partition] = targets[partition] == consumer ? consumer : Shares.NO_OWNER;
             }
         }
     }

@@ -189,6 +189,18 @@ class HouseRulesTest
     }
 
     @Test
+    void catchesPartitionsThatUseAnInternalTypeOfAnotherModule()
+    {
+        final List<Finding> findings = LayerRules.check(List.of(
+            inModule("api", "hidden", "@Internal"), inModule("api", "support", "@Internal"),
+            inModule("api", "open", ""), inModule("partitions", "own", "@Internal"),
+            inModule("partitions", "topics", "import io.synod.hidden.Some; import io.synod.support.Some; " +
+                "import io.synod.open.Some; import io.synod.own.Some;")));
+        assertEquals(List.of("partitions uses the internal io.synod.hidden.Some"),
+            findings.stream().map(Finding::rule).toList());
+    }
+
+    @Test
     void namesTheLineAndWhatToDoInstead()
     {
         final SourceFile file = SourceFile.of(CORE, HEADER + "\n/* two\n lines */ int i = Math.random();\n");

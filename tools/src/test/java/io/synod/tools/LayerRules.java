@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Keeps client code independent of server code, and {@code partitions} independent of a node's internals. */
 final class LayerRules
@@ -23,6 +24,15 @@ final class LayerRules
         Set.of("node", "transport-aeron", "codecs", "log-store", "paxos-core");
     /** All of its public types are API. */
     private static final String NODE_API = "io.synod.node";
+    /**
+     * The internal types of other modules that {@code partitions} may use: shared helpers, the error policy of all
+     * listeners, and the parts of the store on which its state machines are built.
+     */
+    private static final Pattern SHARED_WITH_PARTITIONS = Pattern.compile(
+        "io\\.synod\\.(support\\.\\w+|Attempts|ErrorReports|store\\.(KeyFolders|engine\\.\\w+))");
+    private static final Pattern TYPE = Pattern.compile("\\bio\\.synod(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*");
+    /** The annotation on a top-level type or a package. */
+    private static final Pattern INTERNAL = Pattern.compile("(?m)^@Internal\\b");
 
     private LayerRules()
     {
@@ -49,6 +59,31 @@ final class LayerRules
                 {
                     findings.add(new Finding(file.path(), file.lineOf(matcher.start()), "partitions uses " + to,
                         "add what it lacks to the interfaces of io.synod, with a default"));
+                }
+            }
+        }
+        findings.addAll(internalTypesInPartitions(mainFiles));
+        return findings;
+    }
+
+    private static List<Finding> internalTypesInPartitions(final List<SourceFile> mainFiles)
+    {
+        final Set<String> internal = mainFiles.stream()
+            .filter(file -> !"partitions".equals(file.module()) && INTERNAL.matcher(file.code()).find())
+            .map(file -> file.packageName() + "." + file.fileName().replace(".java", "")).collect(Collectors.toSet());
+        final List<Finding> findings = new ArrayList<>();
+        for (final SourceFile file : mainFiles.stream().filter(each -> "partitions".equals(each.module())).toList())
+        {
+            final Matcher matcher = TYPE.matcher(file.code());
+            while (matcher.find())
+            {
+                final String type = matcher.group();
+                final String packageInfo = type.substring(0, type.lastIndexOf('.')) + ".package-info";
+                if ((internal.contains(type) || internal.contains(packageInfo)) &&
+                    !SHARED_WITH_PARTITIONS.matcher(type).matches())
+                {
+                    findings.add(new Finding(file.path(), file.lineOf(matcher.start()),
+                        "partitions uses the internal " + type, "use the API, or move a helper to io.synod.support"));
                 }
             }
         }

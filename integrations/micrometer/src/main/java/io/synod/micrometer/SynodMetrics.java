@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.micrometer;
 
-import io.synod.support.Daemon;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +14,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 import io.synod.node.SynodNode;
+import io.synod.support.Daemon;
 
 /**
  * Publishes a node's metrics to Micrometer:
@@ -140,20 +139,15 @@ public final class SynodMetrics implements MeterBinder, AutoCloseable
             catch (final RuntimeException ex)
             {
                 // An application's meter filter may throw. That must not affect the other registries.
-                warn(ex);
+                if (!hasWarned)
+                {
+                    hasWarned = true;
+                    System.getLogger("io.synod").log(Level.WARNING, "member " + node.config().memberId() +
+                        ": a registry of metrics refuses some; this is said once", ex);
+                }
             }
         }
         return true;
-    }
-
-    private void warn(final RuntimeException ex)
-    {
-        if (!hasWarned)
-        {
-            hasWarned = true;
-            System.getLogger("io.synod").log(Level.WARNING, "member " + node.config().memberId() +
-                ": a registry of metrics refuses some; this is said once", ex);
-        }
     }
 
     /** Removes the metrics from all registries. The node and the registries stay open. */

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.micrometer;
 
-import java.util.stream.LongStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 import io.micrometer.core.instrument.Timer;
 
@@ -52,9 +52,10 @@ final class TimerCopy
         }
         // Place all samples at the same relative position in their buckets, chosen so that their sum is correct.
         final double unassignedNs = newSumSeconds * NANOS - sumNs - minSumNs;
-        final double fraction = maxSumNs > minSumNs ? Math.min(1, Math.max(0, unassignedNs / (maxSumNs - minSumNs))) : 0;
+        final double rangeNs = maxSumNs - minSumNs;
+        final double fraction = rangeNs > 0 ? Math.min(1, Math.max(0, unassignedNs / rangeNs)) : 0;
         final long unboundedCount = added[limitsNs.length];
-        final double excessNs = unboundedCount == 0 ? 0 : Math.max(0, unassignedNs - (maxSumNs - minSumNs)) / unboundedCount;
+        final double excessNs = unboundedCount == 0 ? 0 : Math.max(0, unassignedNs - rangeNs) / unboundedCount;
         for (int bucket = 0; bucket < added.length; bucket++)
         {
             final long ns = minNs(bucket) + (long)(fraction * (maxNs(bucket) - minNs(bucket))) +

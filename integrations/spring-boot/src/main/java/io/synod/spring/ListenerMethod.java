@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.agrona.LangUtil;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
@@ -128,7 +129,8 @@ final class ListenerMethod
         }
         catch (final InvocationTargetException ex)
         {
-            throw ListenerMethod.<RuntimeException>unchanged(ex.getCause());
+            // Rethrow even a checked exception unwrapped, so that the error policy and dead letters see the original.
+            LangUtil.rethrowUnchecked(ex.getCause());
         }
         catch (final IllegalAccessException ex)
         {
@@ -138,13 +140,6 @@ final class ListenerMethod
         {
             RUNNING.set(null);
         }
-    }
-
-    /** Rethrows even a checked exception unwrapped, so that the error policy and dead letters see the original. */
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private static <E extends Throwable> E unchanged(final Throwable thrown) throws E
-    {
-        throw (E)thrown;
     }
 
     private Optional<Run> current()

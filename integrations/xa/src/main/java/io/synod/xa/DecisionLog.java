@@ -44,7 +44,7 @@ final class DecisionLog
     final BranchKeys keys;
     private volatile boolean isClosed;
     /** Why the last registration failed, if the failure is permanent; otherwise null. */
-    private volatile String registrationFailure;
+    private volatile String lastFailure;
 
     /** The outcome of logging a decision. */
     enum Outcome
@@ -83,7 +83,7 @@ final class DecisionLog
             try
             {
                 final Owner owner = tryToRegister(ttl, timeoutNs - (System.nanoTime() - startNs));
-                registrationFailure = null;
+                lastFailure = null;
                 return owner;
             }
             catch (final ExecutionException ex)
@@ -91,7 +91,7 @@ final class DecisionLog
                 if (!(ex.getCause() instanceof UnknownOutcomeException ||
                     ex.getCause() instanceof StoreException refused && refused.refusal() == Refusal.NO_LEASE))
                 {
-                    registrationFailure = SynodException.failureOf(ex).filter(failure -> !failure.reason().isTransient())
+                    lastFailure = SynodException.failureOf(ex).filter(failure -> !failure.reason().isTransient())
                         .map(failure -> XaErrors.describe(ex)).orElse(null);
                     throw ex;
                 }
@@ -102,7 +102,7 @@ final class DecisionLog
     /** Returns the result for a process that has lost its lease. It advises a retry only if one can succeed. */
     Result fenced()
     {
-        final String cause = registrationFailure;
+        final String cause = lastFailure;
         return cause == null ? Result.FENCED :
             new Result(Outcome.ROLLBACK, "this process lost its lease, and cannot register again: " + cause);
     }
@@ -201,7 +201,8 @@ final class DecisionLog
                 {
                     return new Result(Outcome.UNKNOWN, "the decision may have been logged: " + XaErrors.describe(ex));
                 }
-                pause();
+                // Pause without reacting to an interrupt.
+                new CompletableFuture<Void>().completeOnTimeout(null, POLL_MS, TimeUnit.MILLISECONDS).join();
             }
         }
     }
@@ -272,11 +273,6 @@ final class DecisionLog
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    private void pause()
-    {
-        new CompletableFuture<Void>().completeOnTimeout(null, POLL_MS, TimeUnit.MILLISECONDS).join();
     }
 
     boolean isClosed()

@@ -11,8 +11,6 @@ import com.arjuna.ats.arjuna.coordinator.ActionManager;
 import com.arjuna.ats.arjuna.coordinator.BasicAction;
 import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
 import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
-import com.arjuna.ats.arjuna.state.InputObjectState;
-import com.arjuna.ats.arjuna.state.OutputObjectState;
 
 /**
  * Narayana's object store. Narayana's first write for a transaction is its decision to commit, which this class logs in
@@ -48,8 +46,8 @@ record DecisionStore(Supplier<Coordinator> coordinator) implements InvocationHan
     }
 
     /**
-     * Narayana rolls back if this method throws. So if the outcome is unknown, it returns normally, and each branch's
-     * commit throws instead.
+     * Logs the decision to commit. Narayana rolls back if this method throws. So if the outcome is unknown, it returns
+     * normally, and each branch's commit throws instead.
      */
     private boolean logDecision(final Uid uid, final String type) throws ObjectStoreException
     {

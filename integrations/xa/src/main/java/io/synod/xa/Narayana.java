@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
-import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
-import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
 import java.util.List;
 
 import javax.transaction.xa.XAResource;
@@ -12,6 +10,7 @@ import com.arjuna.ats.arjuna.common.arjPropertyManager;
 import com.arjuna.ats.arjuna.common.recoveryPropertyManager;
 import com.arjuna.ats.arjuna.coordinator.TxControl;
 import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
+import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
 import com.arjuna.ats.arjuna.objectstore.StoreManager;
 import com.arjuna.ats.internal.arjuna.utils.UuidProcessId;
 import com.arjuna.ats.internal.jta.resources.arjunacore.XAResourceRecord;

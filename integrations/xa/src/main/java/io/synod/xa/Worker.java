@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
-import io.synod.support.Daemon;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.failure.Reason;
+import io.synod.support.Daemon;
 
 /** A daemon thread that repeats a task: when it is woken, soon while work remains, and otherwise at an interval. */
 final class Worker

@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 import org.agrona.DirectBuffer;
@@ -72,6 +73,14 @@ public final class FieldReader extends BoundedReader
             items.add(reader.apply(this));
         }
         return items;
+    }
+
+    /** Replaces the contents of a map with entries that {@link FieldWriter#writeAll} has written, each key first. */
+    public <K, V> void readMap(
+        final Map<K, V> map, final Function<FieldReader, K> key, final Function<FieldReader, V> value)
+    {
+        map.clear();
+        readAll(in -> map.put(key.apply(in), value.apply(in)));
     }
 
     /** Returns whether there are more fields, which an earlier release may not have written. */

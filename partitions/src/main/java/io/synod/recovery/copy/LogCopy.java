@@ -4,7 +4,7 @@ package io.synod.recovery.copy;
 import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 
-/** A survivor's copy of one log. Its last commands may never have been decided. */
+/** One log on a member that survived the loss of a majority. Its last commands may never have been decided. */
 public interface LogCopy
 {
     int id();
@@ -13,15 +13,10 @@ public interface LogCopy
 
     LogOptions options();
 
-    /**
-     * The sequence of the survivor's last command, not counting commands added by {@link #append}; 0 if there is none.
-     */
+    /** The sequence of the last stored command, not counting those added by {@link #append}; 0 if there is none. */
     long lastSequence();
 
-    /**
-     * Applies a snapshot and the commands after it to a new state machine. Commands added by {@link #append} are left
-     * out.
-     */
+    /** Applies a snapshot and the later commands to a new state machine, except those added by {@link #append}. */
     void replay(ReplicatedStateMachine machine);
 
     /** Adds a command to the end of the copy. Every restored replica applies it before the cluster's first entry. */

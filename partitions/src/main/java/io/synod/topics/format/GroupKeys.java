@@ -33,7 +33,7 @@ public record GroupKeys(String group)
 {
     public static final String OFFSETS = "offsets/";
     public static final String LIVE = "live/";
-    /** The offset that stands for the oldest retained record. */
+    /** The offset that means the oldest retained record. */
     public static final long BEGINNING = 0;
 
     private static final String AHEAD = "+";
@@ -84,7 +84,7 @@ public record GroupKeys(String group)
         return LIVE + group + "/kafka";
     }
 
-    /** The consumers and the owners. */
+    /** The keys of the live consumers and of the partitions' owners. */
     public KeyRange live()
     {
         return KeyRange.prefix(LIVE + group + "/");
@@ -111,34 +111,34 @@ public record GroupKeys(String group)
         return LIVE + group + "/owners/" + partition;
     }
 
-    /** The step that stores an offset. It is not fenced. */
+    /** The operation that stores an offset. It does not check who owns the partition. */
     public Op putOffset(final int partition, final GroupOffset offset)
     {
         return Txn.of(Op.put(offset(partition), ascii(offset.sequence())),
             Op.put(position(partition), ascii(offset.position() + (offset.mayBeAhead() ? AHEAD : ""))));
     }
 
-    /** The step that stores a Kafka client's text for the offset with this sequence. */
+    /** The operation that stores a Kafka client's text for the offset with this sequence. */
     public Op putMetadata(final int partition, final long sequence, final String text)
     {
         return text.isEmpty() ? Op.delete(metadata(partition)) :
             Op.put(metadata(partition), (sequence + " " + text).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The step that deletes all keys of one partition's offset. */
+    /** The operation that deletes all keys of one partition's offset. */
     public Op deleteOffset(final int partition)
     {
         return Txn.of(Op.delete(offset(partition)), Op.delete(position(partition)), Op.delete(errors(partition)),
             Op.delete(metadata(partition)));
     }
 
-    /** The step that stores an offset, unless the partition has one. */
+    /** The operation that stores an offset, unless the partition has one. */
     public Op putOffsetIfAbsent(final int partition, final GroupOffset offset)
     {
         return Txn.when(Condition.isMissing(offset(partition))).then(putOffset(partition, offset));
     }
 
-    /** Holds if the group has no offset: it has not been created, or was deleted. */
+    /** The condition that the group has no offset: it has not been created, or was deleted. */
     public Condition hasNoOffsets()
     {
         return isEmpty(offsets());
@@ -150,8 +150,8 @@ public record GroupKeys(String group)
     }
 
     /**
-     * The step that starts added partitions at their first record. A group stores the offsets of all partitions when
-     * it begins, so an added partition without an offset is newer than the group.
+     * The operation that starts added partitions at their first record. A group stores the offsets of all partitions
+     * when it begins, so an added partition without an offset is newer than the group.
      *
      * @param logIds the ids of the partitions' logs, by partition.
      */

@@ -13,10 +13,7 @@ import io.synod.LogPosition;
  */
 public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead)
 {
-    /**
-     * The log id of a partition that was lost before its id was stored. It is the main log's id, so it matches no
-     * partition.
-     */
+    /** The log id for a partition that was lost before its id was stored: the main log's, which no partition has. */
     public static final int LOST_LOG = 0;
 
     /** Throws {@link IllegalArgumentException} for a negative sequence. */
@@ -44,9 +41,7 @@ public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAh
         return new GroupOffset(position.logId(), position.nextSequence(), position.timeNs(), false);
     }
 
-    /**
-     * For {@link GroupKeys#BEGINNING} this returns sequence 1, where the search for the oldest retained record starts.
-     */
+    /** Returns the position. {@link GroupKeys#BEGINNING} becomes 1, where the search for the oldest record starts. */
     public LogPosition position()
     {
         return new LogPosition(logId, Math.max(1, sequence), timeNs);

@@ -17,7 +17,7 @@ import io.synod.ListenerStatus;
 public record PartitionErrors(long skipped, long deadLetters, long overtaken, Optional<ListenerStatus.Failure> failure)
 {
     public static final PartitionErrors NONE = new PartitionErrors(0, 0, 0, Optional.empty());
-    /** In characters. The errors of 1,024 partitions must fit in one command. */
+    /** The most characters of a stored cause. The errors of 1,024 partitions must fit in one command. */
     public static final int MAX_CAUSE_LENGTH = 200;
 
     private static final String COUNT = "([0-9]{1,18})";
@@ -52,7 +52,7 @@ public record PartitionErrors(long skipped, long deadLetters, long overtaken, Op
             .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Anything but this format counts as no errors, because a report must never keep a group from consuming. */
+    /** Decodes stored errors. Any other format means no errors, because a report must never stop a group. */
     public static PartitionErrors decode(final int partition, final byte[] stored)
     {
         final Matcher text = TEXT.matcher(new String(stored, StandardCharsets.UTF_8));
@@ -66,7 +66,7 @@ public record PartitionErrors(long skipped, long deadLetters, long overtaken, Op
             shortened(text.group(7)))));
     }
 
-    /** A cause may quote a record, and ends up on an operator's terminal. So it becomes one line of plain text. */
+    /** Reduces a cause to one short line of plain text, because it may quote a record and reaches a terminal. */
     private static String shortened(final String cause)
     {
         final String start =

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 public record ProducerMark(long number, int partitions, long since)
 {
     public static final String HEADER = "synod.number";
-    /** Stands for a producer that has no record. */
+    /** The mark of a producer that has no record. */
     public static final ProducerMark NONE = new ProducerMark(0, 0, 0);
     /** The largest number with 18 digits. */
     public static final long MAX_NUMBER = 999_999_999_999_999_999L;

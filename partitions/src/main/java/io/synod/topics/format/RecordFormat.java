@@ -14,6 +14,8 @@ import java.util.Set;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.support.BoundedReader;
+
 /**
  * The parts of a record, and the command that contains them. Numbers are little-endian.
  * <pre>
@@ -27,9 +29,11 @@ import org.agrona.DirectBuffer;
  * A record has version 1, which release 0.1.0 reads, unless it has a flag, a repeated header, or a header whose value
  * is null or not UTF-8. So each record has exactly one encoding.
  * <p>
- * This class does not copy the arrays that it is given or returns.
+ * The arrays are not copied. The key and the value are null if the record has none, and the headers are in the order in
+ * which they were written.
  */
-public final class RecordFormat
+@SuppressWarnings("ArrayRecordComponent")
+public record RecordFormat(byte[] key, List<Field> headers, OptionalLong timestampMs, byte[] value)
 {
     private static final byte PLAIN = 1;
     private static final byte EXTENDED = 2;
@@ -42,43 +46,6 @@ public final class RecordFormat
     @SuppressWarnings("ArrayRecordComponent")
     public record Field(String name, byte[] value)
     {
-    }
-
-    private final byte[] key;
-    private final List<Field> headers;
-    private final OptionalLong timestampMs;
-    private final byte[] value;
-
-    /** The key and the value may be null. */
-    public RecordFormat(final byte[] key, final List<Field> headers, final OptionalLong timestampMs, final byte[] value)
-    {
-        this.key = key;
-        this.headers = headers;
-        this.timestampMs = timestampMs;
-        this.value = value;
-    }
-
-    /** Null if the record has no key. */
-    public byte[] key()
-    {
-        return key;
-    }
-
-    /** In the order in which they were written. */
-    public List<Field> headers()
-    {
-        return headers;
-    }
-
-    public OptionalLong timestampMs()
-    {
-        return timestampMs;
-    }
-
-    /** Null if the record has no value. */
-    public byte[] value()
-    {
-        return value;
     }
 
     /**
@@ -166,7 +133,7 @@ public final class RecordFormat
             throw new IllegalArgumentException("the command is not a record of format " + PLAIN + " or " + EXTENDED +
                 ": it was appended without a producer, or by a later release");
         }
-        final Input in = new Input(buffer, offset + 1, offset + length);
+        final Input in = new Input(buffer, offset + 1, length - 1);
         final int flags = version == EXTENDED ? in.readByte() : 0;
         if ((flags & ~(HAS_TIMESTAMP | NULL_VALUE)) != 0)
         {
@@ -174,9 +141,10 @@ public final class RecordFormat
         }
         final OptionalLong timestampMs =
             (flags & HAS_TIMESTAMP) == 0 ? OptionalLong.empty() : OptionalLong.of(in.readLong());
-        final byte[] key = in.readNullable();
+        final byte[] key = in.readBytesOrNull();
         final List<Field> headers = readHeaders(in);
-        final byte[] rest = in.read(in.limit - in.offset);
+        final byte[] rest = new byte[in.unread()];
+        buffer.getBytes(offset + length - rest.length, rest);
         final RecordFormat parts =
             new RecordFormat(key, headers, timestampMs, (flags & NULL_VALUE) != 0 && rest.length == 0 ? null : rest);
         if (parts.flags() != flags || parts.version() != version)
@@ -239,66 +207,36 @@ public final class RecordFormat
         final List<Field> headers = new ArrayList<>();
         for (int index = 0; index < count; index++)
         {
-            final byte[] name = in.read(in.readInt());
+            final byte[] name = in.readBytesOrNull();
+            if (name == null)
+            {
+                throw in.overrun(NULL_LENGTH);
+            }
             if (!isUtf8(name))
             {
                 throw new IllegalArgumentException("the name of a header of the record is not UTF-8");
             }
-            headers.add(new Field(new String(name, StandardCharsets.UTF_8), in.readNullable()));
+            headers.add(new Field(new String(name, StandardCharsets.UTF_8), in.readBytesOrNull()));
         }
         return Collections.unmodifiableList(headers);
     }
 
-    private static final class Input
+    private static final class Input extends BoundedReader
     {
-        private final DirectBuffer buffer;
-        private final int limit;
-        private int offset;
-
-        Input(final DirectBuffer buffer, final int offset, final int limit)
+        Input(final DirectBuffer buffer, final int offset, final int length)
         {
-            this.buffer = buffer;
-            this.offset = offset;
-            this.limit = limit;
+            super(buffer, offset, length, ByteOrder.LITTLE_ENDIAN);
         }
 
-        byte readByte()
+        int unread()
         {
-            return buffer.getByte(skip(1));
+            return remaining();
         }
 
-        int readInt()
+        @Override
+        protected RuntimeException overrun(final int length)
         {
-            return buffer.getInt(skip(Integer.BYTES), ByteOrder.LITTLE_ENDIAN);
-        }
-
-        long readLong()
-        {
-            return buffer.getLong(skip(Long.BYTES), ByteOrder.LITTLE_ENDIAN);
-        }
-
-        byte[] readNullable()
-        {
-            final int length = readInt();
-            return length == NULL_LENGTH ? null : read(length);
-        }
-
-        byte[] read(final int length)
-        {
-            final int from = skip(length);
-            final byte[] bytes = new byte[length];
-            buffer.getBytes(from, bytes);
-            return bytes;
-        }
-
-        private int skip(final int length)
-        {
-            if (length < 0 || length > limit - offset)
-            {
-                throw new IllegalArgumentException("a length in the record exceeds the command");
-            }
-            offset += length;
-            return offset - length;
+            return new IllegalArgumentException("a length in the record exceeds the command");
         }
     }
 }

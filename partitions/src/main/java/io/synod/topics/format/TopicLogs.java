@@ -14,7 +14,8 @@ import io.synod.NamedLogs;
 import io.synod.support.Names;
 
 /**
- * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}. <p>
+ * The logs of a topic {@code t}: the partitions {@code t/0} to {@code t/n-1}, and the store {@code t/groups}.
+ * <p>
  * {@code t/0} is created first and dropped first. It has the number of partitions as a property, and its options are
  * the template for the other logs. The other logs have the topic's id as a property, which distinguishes them from the
  * remains of an earlier topic with the same name. The topic's id is the log id of the original {@code t/0}; a
@@ -205,7 +206,7 @@ public record TopicLogs(String topic)
             .withRetentionBytes(0).withProperty(TOPIC_ID, topicIdOf(partition));
     }
 
-    /** The topic that a log is a partition of, or holds the groups of; empty for any other log. */
+    /** The topic that a log is a partition of, or stores the groups of; empty for any other log. */
     public static Optional<TopicLogs> owning(final LogInfo log)
     {
         final int slash = log.name().lastIndexOf('/');

@@ -11,7 +11,7 @@ import io.synod.topics.format.TopicLogs;
 /** The state machine of a topic's groups: a store, whose leader reports the lag of each group. */
 public final class GroupsKind implements MachineKind
 {
-    /** Only the watches of running consumers read old offsets. */
+    /** The store's history is small, because only the watches of running consumers read old revisions. */
     private static final long HISTORY_BYTES = 1 << 20;
 
     @Override

@@ -74,14 +74,14 @@ final class LagReporter
                 .thenCompose(context.logs()::logAsync)
                 .thenComposeAsync(this::readGroups, context.executor())
                 .thenComposeAsync(this::onGroups, context.executor());
-            // On the context's executor, so that it follows the time of a simulation.
+            // Time out on the context's executor, which follows the time of a simulation.
             final Future<?> unused = context.executor().schedule(
                 () -> found.cancel(false), INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             round = found.whenCompleteAsync((lags, ex) -> onMeasured(lags), context.executor());
         }
     }
 
-    /** A local read, so that an idle log stays idle. The store has no watches or leases, so it needs no closing. */
+    /** Reads the groups locally, so that an idle log stays idle. A store without watches or leases needs no close. */
     private CompletableFuture<StoredGroups> readGroups(final OrderedLog log)
     {
         return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL);
@@ -131,7 +131,7 @@ final class LagReporter
             .toList();
     }
 
-    /** A group's lag is unknown if that of any of its partitions is. */
+    /** Sums the lag of each group. It is unknown if the lag of any of the group's partitions is unknown. */
     private CompletableFuture<Map<String, OptionalLong>> findLags(final List<StoredGroups.Entry> offsets)
     {
         final Map<Integer, CompletableFuture<Optional<PartitionEnd>>> ends = new HashMap<>();
@@ -149,7 +149,7 @@ final class LagReporter
             OptionalLong.of(one.getAsLong() + other.getAsLong()) : OptionalLong.empty();
     }
 
-    /** The lags are null if the round has failed. */
+    /** Reports a round's result; {@code lags} is null if the round has failed. */
     private void onMeasured(final Map<String, OptionalLong> lags)
     {
         if (lags == null)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions.partition;
 
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -11,9 +10,9 @@ import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 
 /**
- * The keys that transactions have claimed after a conflict. A claim blocks conflicting transactions with a later
- * ticket, so the earliest transaction can always commit. Claims prevent starvation, and safety does not depend on them,
- * so they can simply expire.
+ * The keys that transactions have claimed after a conflict. A claim blocks conflicting transactions with a later ticket
+ * (a timestamp), so the earliest transaction can always commit. Claims prevent starvation, and safety does not depend
+ * on them, so they can simply expire.
  */
 final class ClaimTable
 {
@@ -59,7 +58,7 @@ final class ClaimTable
         }
     }
 
-    /** Returns null if there is no such claim. */
+    /** Returns the keys of a claim; null if there is no such claim. */
     Footprint footprintOf(final Stamp ticket)
     {
         final Claim claim = byTicket.get(ticket);
@@ -90,8 +89,6 @@ final class ClaimTable
 
     void read(final FieldReader in)
     {
-        byTicket.clear();
-        in.readAll(from -> Map.entry(Stamp.read(from), new Claim(Footprint.read(from), from.readLong())))
-            .forEach(entry -> byTicket.put(entry.getKey(), entry.getValue()));
+        in.readMap(byTicket, Stamp::read, from -> new Claim(Footprint.read(from), from.readLong()));
     }
 }

@@ -10,14 +10,15 @@ import java.util.List;
 import io.synod.transactions.protocol.Progress;
 
 /**
- * The most recent cross-partition transactions that have committed here. A snapshot read needs them only during the few
- * round trips that it takes to open. They are not part of the replicated state, and only queries use them.
+ * The records ({@link Progress.Trace}) of the most recent cross-partition transactions that have committed here. A
+ * snapshot read needs them only during the few round trips that it takes to open. They are not part of the replicated
+ * state, and only queries use them.
  */
 final class CommitTrail
 {
     /** The maximum encoded length of all traces. They need about twice as much heap. */
     private static final int MAX_LENGTH = 512 << 10;
-    /** Leaves space for a reply's other fields. */
+    /** The maximum length of the traces in one reply, which leaves space for the reply's other fields. */
     private static final int MAX_REPLY_LENGTH = 1_000_000;
     private static final long UNKNOWN = Long.MAX_VALUE;
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transactions.partition;
 
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -73,8 +72,6 @@ final class OutcomeTable
 
     void read(final FieldReader in)
     {
-        byId.clear();
-        in.readAll(from -> Map.entry(Stamp.read(from), PartitionVerdict.read(from)))
-            .forEach(entry -> byId.put(entry.getKey(), entry.getValue()));
+        in.readMap(byId, Stamp::read, PartitionVerdict::read);
     }
 }

@@ -44,10 +44,7 @@ final class Participant
         fullUntilNs = timeNs + FULL_NS;
     }
 
-    /**
-     * Returns why a part cannot commit, or OK. All checks are made here, because a prepared transaction must be able to
-     * commit.
-     */
+    /** Returns why a part cannot commit, or OK. All checks are here, because a prepared part must be able to commit. */
     Verdict judge(final Stamp ticket, final TxnPart part, final long timeNs)
     {
         if (!keys.owns(part))

@@ -11,7 +11,7 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 
-/** A replayed partition, and what the recovery has decided for it so far. */
+/** A partition that a recovery has replayed, and what the recovery has decided for it so far. */
 final class PartitionCopy
 {
     final LogCopy log;
@@ -30,8 +30,8 @@ final class PartitionCopy
         this.log = log;
         this.number = number;
         this.machine = machine;
-        span = machine.keys().span;
-        next = machine.keys().next;
+        span = machine.keys.span;
+        next = machine.keys.next;
     }
 
     void own(final Span newSpan, final int newNext)

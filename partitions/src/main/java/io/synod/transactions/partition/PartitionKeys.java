@@ -23,9 +23,7 @@ final class PartitionKeys
     private static final long HISTORY_BYTES = 4L << 20;
 
     final Keyspace keyspace;
-    /**
-     * The owned span; null until a split assigns one. The keyspace may also have keys outside it that are being moved.
-     */
+    /** The owned key range; null until a split assigns one. The keyspace may also have keys that are being moved. */
     Span span;
     /** The partition that starts at the span's limit. */
     int next = Wire.NOBODY;
@@ -74,9 +72,7 @@ final class PartitionKeys
             lastDeletion > mark.atRevision() && !(mark.count() == 1 && mark.span().isSingleKey());
     }
 
-    /**
-     * Checks whether a part's range deletes and adds can be applied. Its locks keep the result valid until the commit.
-     */
+    /** Checks that a part's range deletes and adds can be applied. Its locks keep that true until the commit. */
     Verdict judgeChanges(final TxnPart part)
     {
         count = 0;
@@ -142,9 +138,7 @@ final class PartitionKeys
         keyspace.commit();
     }
 
-    /**
-     * Raises the revision above another partition's, so that the revisions of a key keep increasing when it moves here.
-     */
+    /** Raises the revision above another partition's, so that a key's revisions keep increasing when it moves here. */
     void skipPast(final long revision)
     {
         keyspace.skipTo(Math.max(revision, keyspace.revision()) + 2);

@@ -30,9 +30,7 @@ public final class PartitionKind implements MachineKind
         return options.withProperty(HISTORY, Long.toString(history.toMillis()));
     }
 
-    /**
-     * Reads the history property. Release 0.1.0 accepts any value for it, so an invalid value must not stop a replica.
-     */
+    /** Reads the history property. Release 0.1.0 accepts any value, so an invalid one must not stop a replica. */
     private static Duration historyOf(final LogOptions options)
     {
         return options.property(HISTORY).filter(MILLIS.asMatchPredicate())

@@ -35,25 +35,23 @@ final class PartitionMachine implements MessagingMachine
     private static final long SWEEP_TIMER = 2;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
-    /**
-     * The maximum number of locks and claims with which a command can be short, because it compares its keys with all
-     * of them.
-     */
+    /** The most locks and claims with which a command can be short, because it compares its keys with all of them. */
     private static final int MAX_SHORT_SEARCH = 128;
 
-    /** Holds the keys, and serves watches. It never gets a command. */
+    final LockTable locks = new LockTable();
+    final PartitionKeys keys;
+    final Splitter splitter;
+    final Coordinator coordinator;
+
+    /** Stores the keys, and serves watches. It never gets a command. */
     private final StoreMachine store = new StoreMachine();
-    private final LockTable locks = new LockTable();
     private final ClaimTable claims = new ClaimTable();
     private final OutcomeTable outcomes = new OutcomeTable();
     private final CommitTrail trail = new CommitTrail();
     private final PartitionLimit limit;
     private final FieldWriter out = new FieldWriter();
     private final Siblings siblings;
-    private final PartitionKeys keys;
-    private final Splitter splitter;
     private final Participant participant;
-    private final Coordinator coordinator;
     private final PartitionQueries queries;
     private Timers timers;
 
@@ -68,26 +66,6 @@ final class PartitionMachine implements MessagingMachine
         queries = new PartitionQueries(keys, locks, claims);
     }
 
-    PartitionKeys keys()
-    {
-        return keys;
-    }
-
-    LockTable locks()
-    {
-        return locks;
-    }
-
-    Splitter splitter()
-    {
-        return splitter;
-    }
-
-    Coordinator coordinator()
-    {
-        return coordinator;
-    }
-
     @Override
     public void onStart(final Timers newTimers)
     {
@@ -100,7 +78,7 @@ final class PartitionMachine implements MessagingMachine
         trail.onSequence(sequence);
     }
 
-    private static boolean isOwn(final DirectBuffer buffer, final int offset, final int length)
+    private static boolean isPartitionRequest(final DirectBuffer buffer, final int offset, final int length)
     {
         return length > 0 && buffer.getByte(offset) >= Wire.COMMIT;
     }
@@ -108,7 +86,7 @@ final class PartitionMachine implements MessagingMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
-        if (!isOwn(command.buffer(), command.offset(), command.length()))
+        if (!isPartitionRequest(command.buffer(), command.offset(), command.length()))
         {
             store.refuse("this log is a partition of a PartitionedStore: write to it only with transact", reply);
             return;
@@ -208,9 +186,7 @@ final class PartitionMachine implements MessagingMachine
         endStep(hadLocks, timeNs);
     }
 
-    /**
-     * Applies a recovery's order. The split is cancelled first, because releasing the last lock would start its copy.
-     */
+    /** Applies a recovery's order. It first cancels the split, because releasing the last lock would start the copy. */
     private void recover(final RecoveryOrder order)
     {
         splitter.cancel();
@@ -314,7 +290,7 @@ final class PartitionMachine implements MessagingMachine
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
-        if (!isOwn(query.buffer(), query.offset(), query.length()))
+        if (!isPartitionRequest(query.buffer(), query.offset(), query.length()))
         {
             store.onQuery(query, reply);
             return;

@@ -28,13 +28,10 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
     /** Writers wait while a page is read, so snapshot reads, which may be long scans, use smaller pages. */
     private static final int SNAPSHOT_PAGE_KEYS = 512;
     private static final int MAX_DESCRIBED = 100;
-    /**
-     * A lock this old counts as stuck. That is far longer than a transaction holds its locks while all its partitions
-     * have leaders.
-     */
+    /** The age at which a lock is stuck. Locks are held far more briefly while all their partitions have leaders. */
     private static final long STUCK_NS = 1_000_000_000L;
 
-    /** The keys that one reply holds, and the part of the wanted span that they cover. */
+    /** The keys of one reply, and the part of the wanted span that they cover. */
     static final class Page
     {
         private final List<KeyValue> found = new ArrayList<>();

@@ -38,11 +38,11 @@ final class SplitRepair
     {
         for (final PartitionCopy partition : store.values())
         {
-            final PartitionCopy rival =
+            final PartitionCopy other =
                 partition.span == null ? null : owners.putIfAbsent(partition.span.from(), partition);
-            if (rival != null)
+            if (other != null)
             {
-                report(Finding.Kind.GAP, partition, "logs " + rival.log.name() + " and " + partition.log.name() +
+                report(Finding.Kind.GAP, partition, "logs " + other.log.name() + " and " + partition.log.name() +
                     " both own the keys from " + StoreRepair.quote(partition.span.from()) + " on. Restore this store " +
                     "from a backup.");
             }
@@ -68,27 +68,25 @@ final class SplitRepair
         }
         else if (limit != null && Span.isBelow(limit, start))
         {
-            final PartitionCopy heir = store.get(owner.next);
-            if (heir == null || heir.span != null)
+            final PartitionCopy target = store.get(owner.next);
+            if (target == null || target.span != null)
             {
                 report(Finding.Kind.GAP, owner, "no log has the keys from " + StoreRepair.quote(limit) + " on, which " +
                     "were in log " + prefix + owner.next + ". Restore this store from a backup.");
                 return;
             }
-            heir.own(new Span(limit, start), following == null ? Wire.NOBODY : following.number);
-            owners.put(limit, heir);
-            handOver(owner, heir);
+            target.own(new Span(limit, start), following == null ? Wire.NOBODY : following.number);
+            owners.put(limit, target);
+            handOver(owner, target);
         }
     }
 
-    /**
-     * Completes a split. The source has deleted the keys, but its replay has recovered the messages that carried them.
-     */
-    private void handOver(final PartitionCopy source, final PartitionCopy heir)
+    /** Completes a split. The source has deleted the keys, but its replay has found the messages that carried them. */
+    private void handOver(final PartitionCopy source, final PartitionCopy target)
     {
-        // Search all links, because the partition that refers to the heir may have inherited that reference from the
+        // Search all links, because the partition that refers to the target may have inherited that reference from the
         // source.
-        final MessageLink link = store.values().stream().map(partition -> partition.links.get(heir.number))
+        final MessageLink link = store.values().stream().map(partition -> partition.links.get(target.number))
             .filter(found -> found != null && found.missed().stream().anyMatch(message -> message[0] == Wire.HAND_OVER))
             .findFirst().orElse(null);
         for (final byte[] message : link == null ? List.<byte[]>of() : link.missed())
@@ -97,25 +95,25 @@ final class SplitRepair
             final int kind = in.readByte();
             if (kind == Wire.KEYS || kind == Wire.HAND_OVER)
             {
-                // The heir may have lost the offer too. If not, it ignores this second one.
-                MessageLinks.inject(heir.log, link.sender().name(), Wire.begin(Wire.OFFER).toBytes());
-                MessageLinks.inject(heir.log, link.sender().name(), message);
+                // The target may have lost the offer too. If not, it ignores this second one.
+                MessageLinks.inject(target.log, link.sender().name(), Wire.begin(Wire.OFFER).toBytes());
+                MessageLinks.inject(target.log, link.sender().name(), message);
             }
             if (kind == Wire.HAND_OVER)
             {
                 in.readLong();
-                heir.own(Span.read(in), in.readInt());
+                target.own(Span.read(in), in.readInt());
             }
         }
         final boolean isWhole = link != null && link.unreadable() == 0;
-        report(isWhole ? Finding.Kind.SPLIT : Finding.Kind.GAP, heir, "the split of log " + source.log.name() +
-            " at key " + StoreRepair.quote(heir.span.from()) + " was completed" +
-            (isWhole ? "." : ", but keys that it had moved to log " + heir.log.name() + " may be lost."));
+        report(isWhole ? Finding.Kind.SPLIT : Finding.Kind.GAP, target, "the split of log " + source.log.name() +
+            " at key " + StoreRepair.quote(target.span.from()) + " was completed" +
+            (isWhole ? "." : ", but keys that it had moved to log " + target.log.name() + " may be lost."));
     }
 
     private void cancel(final PartitionCopy partition)
     {
-        final Splitter splitter = partition.machine.splitter();
+        final Splitter splitter = partition.machine.splitter;
         final PartitionCopy target = store.get(splitter.target());
         partition.needsOrder |= splitter.target() != Wire.NOBODY || partition.span == null && !splitter.isUnused();
         if (splitter.target() != Wire.NOBODY && (target == null || target.span == null))

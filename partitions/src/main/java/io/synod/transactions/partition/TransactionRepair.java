@@ -32,7 +32,7 @@ final class TransactionRepair
 {
     private static final int MAX_KEYS_SHOWN = 20;
 
-    /** What the copies show of one transaction. The sets hold the numbers of partitions. */
+    /** What the copies show of one transaction. The sets contain the numbers of partitions. */
     private static final class Evidence
     {
         private final int coordinator;
@@ -65,7 +65,7 @@ final class TransactionRepair
     {
         for (final PartitionCopy partition : store.values())
         {
-            for (final Prepared txn : partition.machine.locks().all())
+            for (final Prepared txn : partition.machine.locks.all())
             {
                 final Evidence evidence = evidenceOf(txn.id, txn.coordinator);
                 evidence.prepared.add(partition.number);
@@ -111,10 +111,7 @@ final class TransactionRepair
         }
     }
 
-    /**
-     * Finds a coordinator's decisions in the participants' logs. This is needed if the coordinator has no surviving
-     * copy, and therefore no links.
-     */
+    /** Finds the decisions of a coordinator that has no surviving copy, and so no links, in the participants' logs. */
     private void readDecisionsOf(final int coordinator)
     {
         store.values().forEach(partition -> MessageLinks.forEachApplied(
@@ -143,7 +140,7 @@ final class TransactionRepair
     private void decide(final Stamp id, final Evidence evidence)
     {
         final PartitionCopy coordinator = store.get(evidence.coordinator);
-        if (coordinator != null && coordinator.machine.coordinator().outcomeOf(id).verdict() == Verdict.OK)
+        if (coordinator != null && coordinator.machine.coordinator.outcomeOf(id).verdict() == Verdict.OK)
         {
             evidence.applied.add(evidence.coordinator);
         }

@@ -10,7 +10,8 @@
  * </pre>
  *
  * May import: {@code io.synod.transactions.protocol}, {@code io.synod.recovery.copy}, messaging, the store and its
- * engine, and the API of the node.
+ * engine, and the API of the node. The engine is internal, but a partition needs versions, scans and history inside its
+ * state machine, which the store's client API cannot offer.
  */
 @Internal
 package io.synod.transactions.partition;

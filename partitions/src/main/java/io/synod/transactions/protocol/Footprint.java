@@ -13,7 +13,7 @@ import io.synod.support.FieldWriter;
 /** The keys that a transaction reads, writes and adds to. Each list is sorted, and its spans are disjoint. */
 public final class Footprint
 {
-    public static final Footprint NONE = new Footprint(List.of(), List.of());
+    public static final Footprint NONE = new Footprint(List.of(), List.of(), List.of());
 
     private static final Comparator<Span> ORDER = (left, right) -> Arrays.compareUnsigned(left.from(), right.from());
 
@@ -24,11 +24,6 @@ public final class Footprint
     private final long readBits;
     private final long writeBits;
     private final long addBits;
-
-    private Footprint(final List<Span> reads, final List<Span> writes)
-    {
-        this(reads, writes, List.of());
-    }
 
     public Footprint(final List<Span> reads, final List<Span> writes, final List<Span> adds)
     {
@@ -52,12 +47,12 @@ public final class Footprint
 
     public static Footprint reading(final Span span)
     {
-        return new Footprint(List.of(span), List.of());
+        return new Footprint(List.of(span), List.of(), List.of());
     }
 
     public static Footprint writing(final Span span)
     {
-        return new Footprint(List.of(), List.of(span));
+        return new Footprint(List.of(), List.of(span), List.of());
     }
 
     /** Returns the same keys as disjoint spans in ascending order. */

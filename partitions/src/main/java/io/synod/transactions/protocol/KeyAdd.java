@@ -36,15 +36,10 @@ public record KeyAdd(byte[] key, long delta)
         return value == null ? 0 : Long.parseLong(new String(value, StandardCharsets.US_ASCII));
     }
 
-    public static byte[] valueOf(final long number)
-    {
-        return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
-    }
-
     /** Returns the sum. The value must be {@linkplain #isNumber a number}. */
     public byte[] addTo(final byte[] value)
     {
-        return valueOf(numberOf(value) + delta);
+        return Long.toString(numberOf(value) + delta).getBytes(StandardCharsets.US_ASCII);
     }
 
     public int length()

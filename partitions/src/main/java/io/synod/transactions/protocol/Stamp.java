@@ -5,8 +5,8 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * Identifies one attempt to commit, or is a transaction's ticket: of two claims, the one with the lower ticket goes
- * first.
+ * A unique timestamp. It is the id of one attempt to commit, or a transaction's ticket, which orders its claims on
+ * contended keys: the lower ticket goes first.
  *
  * @param bornNs the client's estimate of the coordinator's replicated time.
  * @param client a random number of the client.

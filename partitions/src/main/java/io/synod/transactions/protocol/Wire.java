@@ -16,18 +16,12 @@ public final class Wire
     public static final String MACHINE_KIND = "store-partition";
     public static final int NOBODY = -1;
     public static final int MAX_PARTITIONS = 4096;
-    /**
-     * The maximum total length of the keys and values that a transaction writes, and of the bounds of the spans that it
-     * reads.
-     */
+    /** The maximum total length of a transaction's written keys and values, and of the bounds of its reads. */
     public static final int MAX_TXN_LENGTH = 256 << 10;
     /** The longest {@link #COMMIT}: a transaction, the headers of its parts, and the ids of the outcomes to delete. */
     public static final int MAX_COMMIT_LENGTH = MAX_TXN_LENGTH + (64 << 10);
     public static final int MAX_CLAIM_LENGTH = 32 << 10;
-    /**
-     * The maximum number of keys that a transaction's range deletes may remove from one partition. It is limited
-     * because one command removes them all.
-     */
+    /** The most keys that a transaction's range deletes remove from one partition, since one command removes them. */
     public static final int MAX_KEYS_CLEARED = 100_000;
     /** Written in place of a list's length, to introduce fields that release 0.1.0 cannot read. */
     public static final int EXTENDED = -1;
@@ -58,10 +52,7 @@ public final class Wire
     public static final int DESCRIBE = 0x74;
     /** Query: like {@link #READ}, in descending order. */
     public static final int READ_BACK = 0x75;
-    /**
-     * Query: span, maximum number of keys, whether in descending order, {@link ReadPoint}. Returns the same as
-     * {@link #READ}, but never waits.
-     */
+    /** Query: span, maximum number of keys, whether descending, {@link ReadPoint}. A {@link #READ} that never waits. */
     public static final int READ_AT = 0x76;
     /** Query: the sequence after which to list commits, or -1 for no transactions. Returns a {@link Progress}. */
     public static final int PROGRESS = 0x77;

@@ -27,12 +27,12 @@ class AtomicAppendMutantTest
         Mutant.of("A duplicate counts", RULE, "messaging/Delivery.java", "return number == ", "return number <= "),
         Mutant.of("A target does not note what it drops", RULE, TARGET, "if (!delivery.isNextAfter(last))",
             "if (last < 0)"),
-        Mutant.of("A snapshot lacks the dropped sequences", RULE, TARGET, "dropped.put(run.getKey(), run.getValue())",
-            "dropped.remove(run.getKey())"),
+        Mutant.of("A snapshot lacks the dropped sequences", RULE, TARGET, "in.readMap(dropped,",
+            "dropped.clear(); in.readMap(new TreeMap<Long, Long>(),"),
         Mutant.of("A courier does not check the target", RULE, "messaging/CourierLink.java",
             "if (!isReceiver(found))", "if (found == null)"),
         Mutant.of("A reader trusts its first envelope", RULE, "messaging/TargetReader.java",
-            "last == null ? counts.test(sequence) :", "last == null ||"));
+            "last == null ? isValid.test(sequence) :", "last == null ||"));
 
     private final MutantRunner runner = new MutantRunner(AtomicSeeds.class, Messaging.class, Store.class);
 

@@ -26,7 +26,7 @@ class MessagingMutantTest
         Mutant.of("A target applies duplicates", RULE, HOST, "number == last + 1", "number <= last + 1"),
         Mutant.of("A target applies messages after a gap", RULE, HOST, "number == last + 1", "number >= last + 1"),
         Mutant.of("A snapshot lacks the numbers received", RULE, HOST,
-            "received.put(entry.getKey(), entry.getValue())", "received.put(entry.getKey(), 0L)"),
+            "own.readMap(received,", "received.clear(); own.readMap(new TreeMap<Integer, Long>(),"),
         Mutant.of("A courier acknowledges messages that are still in flight", RULE, "messaging/CourierLink.java",
             "onDelivered(received);", "onDelivered(sent.number);"),
         Mutant.of("A paused outbox sends new messages", CUT, OUTBOX,

@@ -61,7 +61,7 @@ final class RecoveryMutantTest
         Mutant.of("An appender's position stays beyond the end", RULE, LINKS,
             "appender.append(new AtomicBatch().moveOffset(name, position, end).toBytes());", ""),
         Mutant.of("A paused appender rejects the repair", RULE, LINKS,
-            "if (host.outbox().isPaused())", "if (host == null)"),
+            "if (wrapper.outbox.isPaused())", "if (wrapper == null)"),
         Mutant.of("A group's offset stays beyond the end", RULE, "recovery/GroupRepair.java",
             "offset.sequence() > end", "offset.sequence() > end + 1"));
 

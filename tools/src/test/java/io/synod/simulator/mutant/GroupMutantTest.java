@@ -36,7 +36,7 @@ class GroupMutantTest
             "if (rejection != null)", "if (rejection != null && attempts < 0)"),
         Mutant.of("A handover does not wait for a dead letter", "G4", MEMBER,
             "excess.removeIf(unsettled::contains)", "unsettled.size() < 0"),
-        Mutant.of("A failed batch is passed", "G1", READER, "reports.onRetry();", "pass(batch.size());"),
+        Mutant.of("A failed batch is passed", "G1", READER, "reports.onRetry();", "advancePast(batch.size());"),
         Mutant.of("A pause takes effect only at the next poll", "G6", READER,
             "delivered < limit && mayDeliver()", "delivered < limit"),
         Mutant.of("A stopped partition continues without being resumed", "G6", READER,
@@ -52,7 +52,7 @@ class GroupMutantTest
             "if (!lost.isEmpty())", "if (lost.size() > updates.size())"),
         Mutant.of("A claim takes a partition from its owner", "G3", MEMBER,
             "Condition.isMissing(keys.owner(partition))", "Condition.isMissing(keys.owner(-1))")
-            .and(" && owners[partition] == Shares.NOBODY", " && held.stream().noneMatch(" +
+            .and(" && owners[partition] == Shares.NO_OWNER", " && held.stream().noneMatch(" +
                 "each -> each.partition() == partition)"),
         Mutant.of("A consumer continues after its lease has ended", "G3", MEMBER,
             "if (lease != null && !lease.isHeld())", "if (lease != null && lease.id() == 0)")
@@ -74,8 +74,8 @@ class GroupMutantTest
         Mutant.of("A claim relies on the growth to have stored the offset", "progress", MEMBER,
             "filter(each -> each >= initial)", "filter(each -> each < 0)"),
         Mutant.of("An open consumer does not look for added partitions", "progress", "topics/TopicConsumer.java",
-            "topic.known().follow();", "")
-            .and("topics/Topic.java", "known.followClosely();", ""),
+            "topic.known().refreshIfDue();", "")
+            .and("topics/Topic.java", "known.refreshIfStale();", ""),
         Mutant.of("The number of partitions rises before their logs exist", "progress", GROWTH,
             ".thenCompose(this::createPartitions)",
             ".thenCompose(ready -> raiseNumber(first).thenCompose(raised -> createPartitions(ready)))"));
