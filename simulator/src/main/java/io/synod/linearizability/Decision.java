@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether the history of one key is linearizable. It first keeps only a few configurations, which usually finds
@@ -16,8 +17,9 @@ final class Decision<S, I, O>
     private static final int FIRST_WIDTH = 64;
     /** How many events before and after a contradiction are examined to explain it. */
     private static final int EVENTS_BEFORE = 256;
-    private static final int EVENTS_BEHIND = 64;
+    private static final int EVENTS_AFTER = 64;
     private static final int MAX_STEPS_OF_A_TRIAL = 5_000;
+    private static final int MAX_STATES_SHOWN = 5;
 
     private final SequentialModel<S, I, O> model;
     private final Timeline<I, O> timeline;
@@ -73,10 +75,10 @@ final class Decision<S, I, O>
      * Explains why there is no valid order: omits as many operations as possible while the history stays
      * non-linearizable.
      */
-    Contradiction<S, I, O> contradiction()
+    Verdict<I, O> explain(final String ofKey)
     {
         final int from = completeLimit - complete.size() + 1;
-        final int limit = Math.min(timeline.eventCount(), completeLimit + EVENTS_BEHIND);
+        final int limit = Math.min(timeline.eventCount(), completeLimit + EVENTS_AFTER);
         final Frontier<S> start = complete.getFirst();
         final BitSet ignored = new BitSet();
         final List<Integer> needed = operationsBetween(from, limit);
@@ -97,10 +99,24 @@ final class Decision<S, I, O>
                 }
             }
         }
-        return new Contradiction<>(
-            needed.stream().map(timeline::operation).toList(),
-            timeline.operationCount(),
-            start.states().stream().map(node -> node.state).toList());
+        final List<Operation<I, O>> operations = needed.stream().map(timeline::operation).toList();
+        return new Verdict<>(operations, describe(operations, ofKey) + "\nThe state before was " + describe(start));
+    }
+
+    private String describe(final List<Operation<I, O>> operations, final String ofKey)
+    {
+        final int others = timeline.operationCount() - operations.size();
+        final String regardless = others == 0 ? "" : ", regardless of the other " + others;
+        final String lines = operations.stream().map(operation -> "\n  " + operation).collect(Collectors.joining());
+        final String these = operations.size() == 1 ? "this operation" : "these " + operations.size() + " operations";
+        return "Not linearizable: no order explains " + these + ofKey + regardless + ":" + lines;
+    }
+
+    private String describe(final Frontier<S> frontier)
+    {
+        final int omitted = frontier.states().size() - MAX_STATES_SHOWN;
+        return frontier.states().stream().limit(MAX_STATES_SHOWN).map(node -> String.valueOf(node.state))
+            .collect(Collectors.joining(" or ")) + (omitted <= 0 ? "" : " or one of " + omitted + " others");
     }
 
     private List<Integer> operationsBetween(final int from, final int limit)

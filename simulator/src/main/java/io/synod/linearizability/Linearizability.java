@@ -59,9 +59,7 @@ public final class Linearizability
             final Decision<S, I, O> decision = new Decision<>(model, part.getValue());
             if (!decision.isLinearizable())
             {
-                final Contradiction<S, I, O> found = decision.contradiction();
-                final String ofKey = byKey.size() == 1 ? "" : " of key " + part.getKey();
-                return new Verdict<>(found.operations(), found.inWords(ofKey));
+                return decision.explain(byKey.size() == 1 ? "" : " of key " + part.getKey());
             }
         }
         return new Verdict<>(List.of(), "Linearizable: " + operations.size() + " operations");

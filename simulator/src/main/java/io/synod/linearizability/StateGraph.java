@@ -100,25 +100,26 @@ final class StateGraph<S, I, O>
     /** Whether an operation could give the answer that its client got. */
     boolean isRight(final StateNode<S> node, final int slot)
     {
-        ask(node, slot);
-        return node.isRight(slot);
+        cacheEffect(node, slot);
+        return node.isRight[slot];
     }
 
     StateNode<S> next(final StateNode<S> node, final int slot)
     {
-        ask(node, slot);
-        return node.next(slot);
+        cacheEffect(node, slot);
+        return node.nexts[slot];
     }
 
-    private void ask(final StateNode<S> node, final int slot)
+    private void cacheEffect(final StateNode<S> node, final int slot)
     {
         final int number = pending[slot];
-        if (!node.hasTried(slot, number))
+        if (node.tried[slot] != number + 1)
         {
             final Operation<I, O> operation = timeline.operation(number);
-            final boolean isRight = !operation.hasReturned() || ignored.get(number) ||
+            node.isRight[slot] = !operation.hasReturned() || ignored.get(number) ||
                 Objects.equals(model.output(node.state, operation.input()), operation.output());
-            node.onTried(slot, number, isRight, nodeOf(model.next(node.state, operation.input())));
+            node.nexts[slot] = nodeOf(model.next(node.state, operation.input()));
+            node.tried[slot] = number + 1;
         }
     }
 
@@ -135,9 +136,9 @@ final class StateGraph<S, I, O>
 
     private void findEffects(final StateNode<S> node)
     {
-        while (node.effectsOf() < unansweredCount)
+        while (node.knownEffects < unansweredCount)
         {
-            final int slot = unanswered[node.effectsOf()];
+            final int slot = unanswered[node.knownEffects++];
             final StateNode<S> next = next(node, slot);
             if (usualNexts[slot] == null)
             {
@@ -147,7 +148,7 @@ final class StateGraph<S, I, O>
             {
                 dependent[slot >> 6] |= 1L << slot;
             }
-            node.onEffectKnown(slot, next != node);
+            node.effects[slot >> 6] |= next != node ? 1L << slot : 0;
         }
     }
 }

@@ -4,7 +4,7 @@
  * <pre>
  *   History --&gt; Linearizability --a key each--&gt; Decision --&gt; Search: all configurations that are possible now
  *                                                  |
- *                                                  +--&gt; Contradiction, if there is none
+ *                                                  +--&gt; Verdict, with a contradiction if there is none
  * </pre>
  * May import: nothing of Synod.
  */

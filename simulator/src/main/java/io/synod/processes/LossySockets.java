@@ -81,7 +81,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         public SendChannelEndpoint newInstance(
             final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context)
         {
-            return new Sender(installed, udpChannel, statusIndicator, context);
+            return installed.new Sender(udpChannel, statusIndicator, context);
         }
 
         @Override
@@ -91,57 +91,51 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context)
         {
-            return new Receiver(installed, udpChannel, dispatcher, statusIndicator, context);
+            return installed.new Receiver(udpChannel, dispatcher, statusIndicator, context);
         }
     }
 
     /** Sends to one peer or client, and receives its status messages and NAKs. */
-    private static final class Sender extends SendEndpoint
+    private final class Sender extends SendEndpoint
     {
-        private final LossySockets sockets;
         private final int party;
 
         private Sender(
-            final LossySockets sockets,
             final UdpChannel udpChannel,
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context)
         {
             super(udpChannel, statusIndicator, context);
-            this.sockets = sockets;
-            party = sockets.partyAt(udpChannel.remoteData().getPort());
+            party = partyAt(udpChannel.remoteData().getPort());
         }
 
         @Override
         protected boolean losesDatagram()
         {
-            return sockets.isCut(party);
+            return isCut(party);
         }
 
         @Override
         public InetSocketAddress receive(final ByteBuffer buffer)
         {
             final InetSocketAddress source = super.receive(buffer);
-            return sockets.isCut(party) ? null : source;
+            return isCut(party) ? null : source;
         }
     }
 
     /** Receives from all peers and clients. While clients are cut off, drops their data and the responses to it. */
-    private static final class Receiver extends ReceiveEndpoint
+    private final class Receiver extends ReceiveEndpoint
     {
-        private final LossySockets sockets;
         /** All message types have the stream id at the same offset, so this flyweight can read it from any of them. */
         private final StatusMessageFlyweight message = new StatusMessageFlyweight();
 
         private Receiver(
-            final LossySockets sockets,
             final UdpChannel udpChannel,
             final DataPacketDispatcher dispatcher,
             final AtomicCounter statusIndicator,
             final MediaDriver.Context context)
         {
             super(udpChannel, dispatcher, statusIndicator, context);
-            this.sockets = sockets;
         }
 
         @Override
@@ -152,7 +146,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
             final InetSocketAddress source,
             final int transportIndex)
         {
-            return sockets.isLost(header.streamId()) ? 0 :
+            return isLost(header.streamId()) ? 0 :
                 super.onDataPacket(header, buffer, length, source, transportIndex);
         }
 
@@ -164,7 +158,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
             final InetSocketAddress source,
             final int transportIndex)
         {
-            if (!sockets.isLost(header.streamId()))
+            if (!isLost(header.streamId()))
             {
                 super.onSetupMessage(header, buffer, length, source, transportIndex);
             }
@@ -174,7 +168,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         public int sendTo(final ByteBuffer buffer, final InetSocketAddress address)
         {
             message.wrap(buffer);
-            return sockets.isLost(message.streamId()) ? buffer.remaining() : super.sendTo(buffer, address);
+            return isLost(message.streamId()) ? buffer.remaining() : super.sendTo(buffer, address);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 
 import io.synod.serializability.Anomaly.Kind;
 import io.synod.serializability.DependencyGraph.Edge;
@@ -55,13 +56,9 @@ final class CycleSearch
         search(Kind.G2, suspects, READ_WRITE, edge -> flow.close(edge).isEmpty() ? all.close(edge) : List.of());
     }
 
-    private interface Closer
-    {
-        /** Returns a cycle that starts with the edge, or an empty list. */
-        List<Edge> close(Edge first);
-    }
-
-    private void search(final Kind kind, final List<Edge> suspects, final int type, final Closer closer)
+    /** {@code closer} returns a cycle that starts with the given edge, or an empty list. */
+    private void search(
+        final Kind kind, final List<Edge> suspects, final int type, final Function<Edge, List<Edge>> closer)
     {
         List<Edge> shortest = List.of();
         int foundCount = 0;
@@ -71,7 +68,7 @@ final class CycleSearch
             {
                 throw new CancellationException("interrupted while searching for " + kind);
             }
-            final List<Edge> cycle = (suspects.get(i).type & type) == 0 ? List.of() : closer.close(suspects.get(i));
+            final List<Edge> cycle = (suspects.get(i).type() & type) == 0 ? List.of() : closer.apply(suspects.get(i));
             if (!cycle.isEmpty() && (foundCount++ == 0 || cycle.size() < shortest.size()))
             {
                 shortest = cycle;
@@ -89,18 +86,18 @@ final class CycleSearch
         for (int i = 0; i < cycle.size(); i++)
         {
             final Edge edge = cycle.get(i);
-            final String from = "T" + edge.from;
-            final String to = "T" + cycle.get((i + 1) % cycle.size()).from;
-            text.append("\n  ").append(from).append(" -> ").append(to).append(": ").append(switch (edge.type)
+            final String from = "T" + edge.from();
+            final String to = "T" + cycle.get((i + 1) % cycle.size()).from();
+            text.append("\n  ").append(from).append(" -> ").append(to).append(": ").append(switch (edge.type())
             {
-                case WRITE_WRITE -> to + " wrote key " + edge.key + " after " + from + " did";
-                case WRITE_READ -> to + " read what " + from + " wrote to key " + edge.key;
+                case WRITE_WRITE -> to + " wrote key " + edge.key() + " after " + from + " did";
+                case WRITE_READ -> to + " read what " + from + " wrote to key " + edge.key();
                 case REAL_TIME -> from + " committed before " + to + " started";
-                default -> from + " read key " + edge.key + " in a state before the write of " + to;
+                default -> from + " read key " + edge.key() + " in a state before the write of " + to;
             });
         }
-        findings.add(kind, cycle.stream().anyMatch(edge -> (edge.type & REAL_TIME) != 0), text.toString(),
-            cycle.stream().mapToInt(edge -> edge.from).toArray());
+        findings.add(kind, cycle.stream().anyMatch(edge -> (edge.type() & REAL_TIME) != 0), text.toString(),
+            cycle.stream().mapToInt(Edge::from).toArray());
     }
 
     /** The part of the graph that has only edges of certain types. */
@@ -117,7 +114,7 @@ final class CycleSearch
 
         boolean isOnCycle(final Edge edge)
         {
-            return edge.isIn(mask) && component[edge.from] == component[edge.to];
+            return edge.isIn(mask) && component[edge.from()] == component[edge.to()];
         }
 
         /**
@@ -126,37 +123,37 @@ final class CycleSearch
          */
         List<Edge> close(final Edge first)
         {
-            final Deque<Integer> queue = new ArrayDeque<>(List.of(first.to));
-            reachedIn[first.to] = ++searchCount;
-            while (!queue.isEmpty() && reachedIn[first.from] != searchCount)
+            final Deque<Integer> queue = new ArrayDeque<>(List.of(first.to()));
+            reachedIn[first.to()] = ++searchCount;
+            while (!queue.isEmpty() && reachedIn[first.from()] != searchCount)
             {
-                for (Edge edge = graph.firstEdge(queue.remove()); edge != null; edge = edge.next)
+                for (Edge edge = graph.firstEdge(queue.remove()); edge != null; edge = edge.next())
                 {
-                    if (edge.isIn(mask) && reachedIn[edge.to] != searchCount &&
-                        component[edge.to] >= component[first.from])
+                    if (edge.isIn(mask) && reachedIn[edge.to()] != searchCount &&
+                        component[edge.to()] >= component[first.from()])
                     {
-                        reachedIn[edge.to] = searchCount;
-                        reachedBy[edge.to] = edge;
-                        if (graph.isTransaction(edge.to))
+                        reachedIn[edge.to()] = searchCount;
+                        reachedBy[edge.to()] = edge;
+                        if (graph.isTransaction(edge.to()))
                         {
-                            queue.addLast(edge.to);
+                            queue.addLast(edge.to());
                         }
                         else
                         {
-                            queue.addFirst(edge.to);
+                            queue.addFirst(edge.to());
                         }
                     }
                 }
             }
-            return reachedIn[first.from] == searchCount ? cycleFrom(first) : List.of();
+            return reachedIn[first.from()] == searchCount ? cycleFrom(first) : List.of();
         }
 
         private List<Edge> cycleFrom(final Edge first)
         {
             final List<Edge> cycle = new ArrayList<>();
-            for (int node = first.from; node != first.to; node = reachedBy[node].from)
+            for (int node = first.from(); node != first.to(); node = reachedBy[node].from())
             {
-                if (graph.isTransaction(reachedBy[node].from))
+                if (graph.isTransaction(reachedBy[node].from()))
                 {
                     cycle.add(reachedBy[node]);
                 }

@@ -22,24 +22,9 @@ final class DependencyGraph
 
     private static final int UNSET = -1;
 
-    /** Edges of one node form a linked list. */
-    static final class Edge
+    /** The edges that leave one node form a linked list. */
+    record Edge(int from, int to, int type, long key, Edge next)
     {
-        final int from;
-        final int to;
-        final int type;
-        final long key;
-        final Edge next;
-
-        private Edge(final int from, final int to, final int type, final long key, final Edge next)
-        {
-            this.from = from;
-            this.to = to;
-            this.type = type;
-            this.key = key;
-            this.next = next;
-        }
-
         boolean isIn(final int mask)
         {
             return (type & ~mask) == 0;

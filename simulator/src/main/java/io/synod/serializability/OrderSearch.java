@@ -83,7 +83,7 @@ final class OrderSearch
             add(index++, register);
         }
         predecessors = new int[graph.nodeCount()];
-        graph.edges().stream().filter(edge -> edge.isIn(mask)).forEach(edge -> predecessors[edge.to]++);
+        graph.edges().stream().filter(edge -> edge.isIn(mask)).forEach(edge -> predecessors[edge.to()]++);
         // Most systems commit in about the order in which transactions end, so that order is tried first.
         ready = new TreeSet<>(Comparator.<Integer>comparingLong(node -> graph.isTransaction(node) ?
             timeOf(history.get(node)) : Long.MIN_VALUE).thenComparing(Comparator.naturalOrder()));
@@ -186,11 +186,11 @@ final class OrderSearch
         order.push(node);
         ready.remove(node);
         count(node, -1);
-        for (DependencyGraph.Edge edge = graph.firstEdge(node); edge != null; edge = edge.next)
+        for (DependencyGraph.Edge edge = graph.firstEdge(node); edge != null; edge = edge.next())
         {
-            if (edge.isIn(mask) && --predecessors[edge.to] == 0)
+            if (edge.isIn(mask) && --predecessors[edge.to()] == 0)
             {
-                ready.add(edge.to);
+                ready.add(edge.to());
             }
         }
     }
@@ -198,11 +198,11 @@ final class OrderSearch
     private int takeBack()
     {
         final int node = order.pop();
-        for (DependencyGraph.Edge edge = graph.firstEdge(node); edge != null; edge = edge.next)
+        for (DependencyGraph.Edge edge = graph.firstEdge(node); edge != null; edge = edge.next())
         {
-            if (edge.isIn(mask) && predecessors[edge.to]++ == 0)
+            if (edge.isIn(mask) && predecessors[edge.to()]++ == 0)
             {
-                ready.remove(edge.to);
+                ready.remove(edge.to());
             }
         }
         count(node, 1);

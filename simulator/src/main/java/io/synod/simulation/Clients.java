@@ -19,7 +19,7 @@ import io.synod.Consistency;
 final class Clients
 {
     /** A command or query that a client has sent. */
-    private static final class Asked
+    private static final class Request
     {
         private final ByteBuffer bytes;
         /** Null for a command. */
@@ -34,7 +34,7 @@ final class Clients
         /** Whether it was appended after a backup from which the cluster was then restored. */
         private boolean isLost;
 
-        private Asked(final byte[] bytes, final Consistency consistency, final long knownBefore)
+        private Request(final byte[] bytes, final Consistency consistency, final long knownBefore)
         {
             this.bytes = ByteBuffer.wrap(bytes);
             this.consistency = consistency;
@@ -73,7 +73,7 @@ final class Clients
     }
 
     private final Workload workload;
-    private final Map<Name, Asked> asked = new HashMap<>();
+    private final Map<Name, Request> requests = new HashMap<>();
     private final Map<Long, Session> sessions = new HashMap<>();
     /** The names of the commands, in log order. */
     private final List<Name> order = new ArrayList<>();
@@ -96,6 +96,7 @@ final class Clients
         sessions.put(sessionId, new Session(client, numbers));
     }
 
+    /** A leader writes this marker to the log instead of a command that exceeds the state machine's limit. */
     void onRefusal(final ByteBuffer refusal)
     {
         refusals.add(refusal);
@@ -110,7 +111,7 @@ final class Clients
         final Name name = new Name(session.client, session.numbers.applyAsInt(session.commands));
         check(inOrder.add(name), "a command is applied twice", name);
         final ByteBuffer bytes = ByteBuffer.wrap(command.bytes().byteArray());
-        check(asked.get(name).bytes.equals(bytes) || refusals.contains(bytes),
+        check(requests.get(name).bytes.equals(bytes) || refusals.contains(bytes),
             "a command in the log differs from what its client sent", name);
         order.add(name);
         sessionOf.add(session);
@@ -133,6 +134,7 @@ final class Clients
         return order.get((int)sequence - 1);
     }
 
+    /** {@code answer} is null if the state machine has thrown or deferred. No client's result can match that. */
     void onQueryAnswered(final ByteBuffer query, final long sequence, final ByteBuffer answer)
     {
         answered.add(new Answered(query, sequence, answer));
@@ -147,10 +149,10 @@ final class Clients
             sessionOf.remove(order.size()).commands--;
             answers.remove(order.size());
             inOrder.remove(last);
-            asked.get(last).isLost = true;
+            requests.get(last).isLost = true;
         }
         known = Math.min(known, throughSequence);
-        asked.values().forEach(each ->
+        requests.values().forEach(each ->
         {
             each.knownBefore = Math.min(each.knownBefore, throughSequence);
             each.isLost |= each.sequence > throughSequence;
@@ -164,17 +166,17 @@ final class Clients
 
     void onCommand(final Name name, final byte[] command)
     {
-        asked.put(name, new Asked(command, null, known));
+        requests.put(name, new Request(command, null, known));
     }
 
     void onQuery(final Name name, final byte[] query, final Consistency consistency)
     {
-        asked.put(name, new Asked(query, consistency, Math.max(known, order.size())));
+        requests.put(name, new Request(query, consistency, Math.max(known, order.size())));
     }
 
     void onAcknowledged(final Name name, final long sequence)
     {
-        final Asked command = asked.get(name);
+        final Request command = requests.get(name);
         if (command.isLost)
         {
             return;
@@ -190,7 +192,7 @@ final class Clients
 
     void onAnswer(final Name name, final long sequence, final byte[] answer)
     {
-        final Asked query = asked.get(name);
+        final Request query = requests.get(name);
         check(!query.isAnswered, "a client received two results", name);
         query.isAnswered = true;
         if (query.isLost)
@@ -217,7 +219,7 @@ final class Clients
     /** Checks that every acknowledged command is in the log at its acknowledged sequence. */
     void checkEnd()
     {
-        asked.forEach((name, command) -> check(
+        requests.forEach((name, command) -> check(
             command.sequence == 0 || command.isQuery() || command.isLost ||
                 command.sequence <= order.size() && name.equals(at(command.sequence)),
             "an acknowledged command is not at its acknowledged sequence", name));
@@ -226,13 +228,13 @@ final class Clients
     /** Describes a request for a failure report, as in "command 3 of client 1 (...)". */
     String describe(final Name name)
     {
-        return (asked.get(name).isQuery() ? "query " : "command ") + name.number() + " of " +
+        return (requests.get(name).isQuery() ? "query " : "command ") + name.number() + " of " +
             workload.who(name.client()) + " (" + textOf(name) + ")";
     }
 
     String textOf(final Name name)
     {
-        final Asked what = asked.get(name);
+        final Request what = requests.get(name);
         return what.isQuery() ? Texts.ofBytes(what.bytes.array()) : workload.text().apply(what.bytes.array());
     }
 

@@ -30,7 +30,7 @@ final class ConsensusCatalog extends SimulatedCatalog
     final WholeNodes nodes;
     /** All logs by id, including dropped ones. */
     private final Map<Integer, ConsensusLog> logs = new TreeMap<>();
-    private final ConsensusLog own;
+    private final ConsensusLog catalogLog;
 
     /** Creates a cluster of at least {@code replicas} nodes. */
     ConsensusCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds, final int replicas)
@@ -40,7 +40,7 @@ final class ConsensusCatalog extends SimulatedCatalog
             SPARE_CLIENTS + world.settings.programs(), world.settings.longest(),
             world.hasFaults() && world.random.nextBoolean(), false);
         nodes = new WholeNodes(world.random.nextLong(), settings, world.events, this::logOf, null);
-        own = new ConsensusLog(this, new Catalog().entry(Catalog.ID).info(), null);
+        catalogLog = new ConsensusLog(this, new Catalog().entry(Catalog.ID).info(), null);
         if (!world.hasFaults())
         {
             nodes.heal();
@@ -99,22 +99,21 @@ final class ConsensusCatalog extends SimulatedCatalog
     }
 
     @Override
-    Client connect(final VirtualProcess process)
+    VirtualProcess newProcess(final int nodeId, final String name)
     {
-        return new RemoteClient(process);
+        return new RemoteClient(nodeId, name);
     }
 
-    /** The production client of the catalog. Its results are futures of the simulation, with virtual timeouts. */
-    private final class RemoteClient implements Client, CatalogLink
+    /** A process with the production client of the catalog. Its futures have timeouts in virtual time. */
+    private final class RemoteClient extends VirtualProcess implements CatalogLink
     {
-        private final VirtualProcess process;
         private final VirtualConnection log;
         private final CatalogClient client = new CatalogClient(this, world.random::nextLong);
 
-        private RemoteClient(final VirtualProcess process)
+        private RemoteClient(final int nodeId, final String name)
         {
-            this.process = process;
-            log = new VirtualConnection(world, process, own);
+            super(ConsensusCatalog.this, nodeId, name);
+            log = new VirtualConnection(world, this, catalogLog);
         }
 
         @Override
@@ -172,7 +171,7 @@ final class ConsensusCatalog extends SimulatedCatalog
 
         private <T> CompletableFuture<T> call(final Supplier<CompletableFuture<T>> request)
         {
-            return process.executor.<Supplier<CompletableFuture<T>>>newFuture()
+            return executor.<Supplier<CompletableFuture<T>>>newFuture()
                 .completeAsync(() -> request, Runnable::run).thenCompose(Supplier::get);
         }
     }

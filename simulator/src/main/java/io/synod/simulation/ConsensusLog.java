@@ -64,7 +64,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     Inlet connect(final VirtualProcess process)
     {
         final LogClient client = new LogClient(catalog.nodes, info.id(), process.nodeId, process::after);
-        process.onKill(client::vanish);
+        process.onKill(client::crash);
         return (delayNs, request) ->
         {
             if (request.bytes.length > world.settings.longest())
@@ -72,7 +72,11 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
                 world.fail(new LongCommand(request.bytes.length));
                 return;
             }
-            client.sendAfter(delayNs, request);
+            client.sendAfter(delayNs, request.bytes, request.consistency, (sequence, reply, failure) ->
+            {
+                request.sequence = sequence;
+                request.respond(reply, failure);
+            });
         };
     }
 
@@ -141,7 +145,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     {
         private Context(final int memberId)
         {
-            super(world, catalog, info, memberId);
+            super(catalog, info, memberId);
         }
 
         @Override

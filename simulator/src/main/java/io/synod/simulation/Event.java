@@ -14,14 +14,14 @@ record Event(
     long timeNs,
     DirectBuffer bytes,
     boolean isRestored,
-    Framed framed)
+    CallBuffer callBuffer)
     implements ReplicatedStateMachine.Command
 {
     static Event of(final ReplicatedStateMachine.Command command)
     {
-        final byte[] copy = Subject.copy(command.buffer(), command.offset(), command.length()).array();
+        final byte[] copy = MachineInstance.copy(command.buffer(), command.offset(), command.length()).array();
         return new Event(command.sequence(), command.sessionId(), 0, command.timeNs(), new UnsafeBuffer(copy), false,
-            new Framed(false));
+            new CallBuffer(false));
     }
 
     static Event ofTimer(final long timerId, final long timeNs)
@@ -47,20 +47,10 @@ record Event(
             (bytes == null ? other.bytes == null : bytes.equals(other.bytes));
     }
 
-    void beginCall()
-    {
-        framed.begin(bytes, 0, bytes.capacity());
-    }
-
-    void endCall()
-    {
-        framed.end();
-    }
-
     @Override
     public DirectBuffer buffer()
     {
-        return framed.buffer;
+        return callBuffer.buffer;
     }
 
     @Override

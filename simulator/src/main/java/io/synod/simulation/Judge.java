@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
@@ -28,8 +29,9 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     private final IntConsumer faults;
     private final Consumer<Name> names;
     private Reference<M> reference;
-    private final Clients clients;
-    private final Programs programs;
+    final Clients clients;
+    /** The objects that all programs of this run share, by type. */
+    private final Map<Class<?>, Object> shared = new HashMap<>();
     /** The maximum command length that members accept. */
     private final int longest;
     private LongSupplier clock = () -> 0;
@@ -61,7 +63,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         this.lines = lines;
         reference = new Reference<>(machines);
         clients = new Clients(workload);
-        programs = new Programs(workload.programs());
         this.longest = longest;
     }
 
@@ -81,13 +82,13 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     public ReplicatedStateMachine newMachine(final int memberId)
     {
         tell(() -> "member " + memberId + " starts");
-        return new Hosted<>(memberId, machines.get(), this);
+        return new CheckedMachine<>(memberId, machines.get(), this);
     }
 
     /**
      * The expected outcome of the next event at a member whose state machine has already applied {@code index} events.
      */
-    Outcome expected(final int memberId, final int index, final Event event)
+    Outcome expected(final int index, final Event event)
     {
         if (event.isRestored() && (index == reference.size() || !event.isSame(reference.event(index))))
         {
@@ -122,30 +123,16 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         }
     }
 
-    /** A leader writes this marker to the log instead of a command that exceeds the state machine's limit. */
-    void onRefusal(final ByteBuffer refusal)
-    {
-        clients.onRefusal(refusal);
-    }
-
-    void onQuery(final ByteBuffer query, final long sequence, final Reaction reaction)
-    {
-        if (reaction.answer() != null)
-        {
-            clients.onQueryAnswered(query, sequence, reaction.answer());
-        }
-    }
-
     /** Describes a command, timer or restore for a failure report. */
     String describe(final Event event, final int index)
     {
         if (event.isRestored())
         {
-            return "the restore, " + reference.behind(index);
+            return "the restore, " + reference.describePosition(index);
         }
         if (!event.isCommand())
         {
-            return "timer " + event.timerId() + ", " + reference.behind(index);
+            return "timer " + event.timerId() + ", " + reference.describePosition(index);
         }
         final Name name = clients.at(event.sequence());
         return (name == null ? "a command" : clients.describe(name)) + ", sequence " + event.sequence();
@@ -199,17 +186,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         }
     }
 
-    void checkEnd()
-    {
-        clients.checkEnd();
-    }
-
-    @Override
-    public void restores(final IntSupplier phase)
-    {
-        programs.restores(phase);
-    }
-
     @Override
     public void onCrash(final int memberId)
     {
@@ -226,7 +202,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     public void onFault(final Fault fault)
     {
         faults.accept(fault.number());
-        tell(() -> Faults.describe(fault));
+        tell(() -> Texts.ofFault(fault));
     }
 
     // The following methods observe the clients.
@@ -294,8 +270,9 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     @Override
     public CompletableFuture<?> startProgram(final int client, final SimProcess process) throws Exception
     {
-        return programs.start(workload.programOf(client), process, what -> tell(() ->
-            workload.who(client) + ": " + what));
+        final int number = workload.programOf(client);
+        return Objects.requireNonNull(workload.programs().get(number - 1).get(), "a program must not be null").start(
+            new ProgramContext(number, process, what -> tell(() -> workload.who(client) + ": " + what), shared));
     }
 
     @Override
@@ -307,16 +284,17 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     @Override
     public void onProgramFailed(final int client, final Throwable thrown)
     {
-        keep(client, Programs.failureOf(thrown));
+        recordFailure(client, Failure.ofProgram(thrown));
     }
 
     @Override
     public void onProgramEndless(final int client, final String state)
     {
-        keep(client, new Failure("a program does not finish, although all faults have stopped", ": " + state, null));
+        recordFailure(
+            client, new Failure("a program does not finish, although all faults have stopped", ": " + state, null));
     }
 
-    private void keep(final int client, final Failure found)
+    private void recordFailure(final int client, final Failure found)
     {
         if (failure == null)
         {

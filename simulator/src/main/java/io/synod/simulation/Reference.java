@@ -20,21 +20,21 @@ final class Reference<M extends ReplicatedStateMachine>
     /** Commands and timers between two snapshots. */
     private static final int SNAPSHOT_INTERVAL = 8;
     /** The budget of snapshot bytes per command, timer or query, so that large snapshots are compared less often. */
-    private static final int BYTES_LOOKED_AT = 1 << 12;
+    private static final int SNAPSHOT_BUDGET = 1 << 12;
 
     /** A query to the state after {@code index} commands and timers. */
-    private record QueryKey(int index, ByteBuffer text, Asking.Delay delay)
+    private record QueryKey(int index, ByteBuffer text, WatchedQuery.Delay delay)
     {
     }
 
     private final Supplier<M> machines;
-    private final Subject<M> first;
-    private final Subject<M> second;
+    private final MachineInstance<M> first;
+    private final MachineInstance<M> second;
     private final List<Event> events = new ArrayList<>();
     private final List<Outcome> outcomes = new ArrayList<>();
-    private final Map<QueryKey, Reaction> reactions = new HashMap<>();
+    private final Map<QueryKey, QueryOutcome> reactions = new HashMap<>();
     private final Outcome start;
-    private Subject<M> restored;
+    private MachineInstance<M> restored;
     private int restoredAt;
     private long snapshotBytes;
     private long queriedBytes;
@@ -43,8 +43,8 @@ final class Reference<M extends ReplicatedStateMachine>
     Reference(final Supplier<M> machines)
     {
         this.machines = machines;
-        first = new Subject<>(machines.get(), null);
-        second = new Subject<>(machines.get(), null);
+        first = new MachineInstance<>(machines.get(), null);
+        second = new MachineInstance<>(machines.get(), null);
         start = first.state(true);
     }
 
@@ -80,7 +80,7 @@ final class Reference<M extends ReplicatedStateMachine>
     /** Applies the next command or timer to the reference instances, and records its outcome. */
     void add(final Event event)
     {
-        final boolean withSnapshot = snapshotBytes <= (long)BYTES_LOOKED_AT * (events.size() + 1);
+        final boolean withSnapshot = snapshotBytes <= (long)SNAPSHOT_BUDGET * (events.size() + 1);
         final Outcome outcome = first.apply(event, null, withSnapshot);
         snapshotBytes += outcome.snapshot() == null ? 0 : outcome.snapshot().limit();
         final String difference =
@@ -107,14 +107,14 @@ final class Reference<M extends ReplicatedStateMachine>
      * commands and timers. {@code text} is a copy of the query.
      */
     void check(
-        final int index, final ReplicatedStateMachine.Query query, final ByteBuffer text, final Reaction reaction)
+        final int index, final ReplicatedStateMachine.Query query, final ByteBuffer text, final QueryOutcome reaction)
     {
         if (query.sequence() != sequenceAt(index))
         {
             throw new Failure("bug in Synod: a query was given the wrong sequence",
-                ": " + query.sequence() + ", but the state is " + behind(index), null);
+                ": " + query.sequence() + ", but the state is " + describePosition(index), null);
         }
-        final Reaction before = reactions.putIfAbsent(new QueryKey(index, text, reaction.delay()), reaction);
+        final QueryOutcome before = reactions.putIfAbsent(new QueryKey(index, text, reaction.delay()), reaction);
         compare(reaction, before == null ? reaction : before);
         if (index == events.size())
         {
@@ -124,20 +124,20 @@ final class Reference<M extends ReplicatedStateMachine>
     }
 
     /** Checks that a query has not changed an instance's state. */
-    void checkUnchanged(final int index, final Subject<M> subject)
+    void checkUnchanged(final int index, final MachineInstance<M> instance)
     {
         final Outcome before = state(index);
         queries++;
-        final boolean withSnapshot = before.snapshot() != null && queriedBytes <= (long)BYTES_LOOKED_AT * queries;
+        final boolean withSnapshot = before.snapshot() != null && queriedBytes <= (long)SNAPSHOT_BUDGET * queries;
         queriedBytes += withSnapshot ? before.snapshot().limit() : 0;
-        final String difference = before.stateDifferenceFrom(subject.state(withSnapshot), "before", "after");
+        final String difference = before.stateDifferenceFrom(instance.state(withSnapshot), "before", "after");
         if (difference != null)
         {
             throw new Failure("a query has changed the state", difference, null);
         }
     }
 
-    private static void compare(final Reaction reaction, final Reaction other)
+    private static void compare(final QueryOutcome reaction, final QueryOutcome other)
     {
         if (!reaction.isSame(other))
         {
@@ -153,7 +153,7 @@ final class Reference<M extends ReplicatedStateMachine>
         if (difference != null)
         {
             throw new Failure("a state machine restored from a snapshot differs from the one that wrote it",
-                difference + "\n    The snapshot was taken " + behind(restoredAt), null);
+                difference + "\n    The snapshot was taken " + describePosition(restoredAt), null);
         }
     }
 
@@ -163,7 +163,7 @@ final class Reference<M extends ReplicatedStateMachine>
         restoredAt = events.size();
         if (restored == null || restoredAt % 2 == 0)
         {
-            restored = new Subject<>(machines.get(), null);
+            restored = new MachineInstance<>(machines.get(), null);
         }
         restored.restore(outcome.snapshot());
         final String difference = outcome.stateDifferenceFrom(restored.state(true), "written", "restored");
@@ -186,7 +186,7 @@ final class Reference<M extends ReplicatedStateMachine>
     }
 
     /** Describes the position in the log after {@code index} events. */
-    String behind(final int index)
+    String describePosition(final int index)
     {
         final long sequence = sequenceAt(index);
         return sequence == 0 ? "before the first command" : "after sequence " + sequence;

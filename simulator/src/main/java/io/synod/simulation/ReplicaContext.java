@@ -15,11 +15,11 @@ abstract class ReplicaContext implements MachineContext
     private final LogInfo info;
     private final int memberId;
 
-    ReplicaContext(final VirtualWorld world, final SimulatedCatalog catalog, final LogInfo info, final int memberId)
+    ReplicaContext(final SimulatedCatalog catalog, final LogInfo info, final int memberId)
     {
         this.info = info;
         this.memberId = memberId;
-        process = new VirtualProcess(world, catalog, memberId, "replica " + memberId + " of " + info.name());
+        process = catalog.newProcess(memberId, "replica " + memberId + " of " + info.name());
     }
 
     @Override

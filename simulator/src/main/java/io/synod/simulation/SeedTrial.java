@@ -54,10 +54,10 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         faults = plan(workload).faults().stream().map(Fault::number).distinct().toList();
     }
 
-    private MachinePlan plan(final Workload asked)
+    private MachinePlan plan(final Workload kept)
     {
         return new MachinePlan(
-            seed, settings, longest, asked.commands(), asked.queries(), asked.programs().size());
+            seed, settings, longest, kept.commands(), kept.queries(), kept.programs().size());
     }
 
     /**
@@ -65,26 +65,26 @@ final class SeedTrial<M extends ReplicatedStateMachine>
      */
     boolean fails(final Consumer<String> lines)
     {
-        final List<String> story = new ArrayList<>();
-        failure = run(number -> true, lines == null ? null : story);
+        final List<String> trace = new ArrayList<>();
+        failure = run(number -> true, lines == null ? null : trace);
         if (failure == null && lines != null)
         {
-            story.forEach(lines);
+            trace.forEach(lines);
         }
         return failure != null;
     }
 
     /**
      * Runs with only the faults and commands that {@code isKept} selects. Returns the failure, or null. Adds the trace
-     * to {@code story}, unless that is null.
+     * to {@code trace}, unless that is null.
      */
-    Failure run(final IntPredicate isKept, final List<String> story)
+    Failure run(final IntPredicate isKept, final List<String> trace)
     {
         while (true)
         {
             try
             {
-                return runOnce(isKept, story);
+                return runOnce(isKept, trace);
             }
             catch (final LongCommand found)
             {
@@ -93,22 +93,22 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
     }
 
-    private Failure runOnce(final IntPredicate isKept, final List<String> story)
+    private Failure runOnce(final IntPredicate isKept, final List<String> trace)
     {
         happened.clear();
-        if (story != null)
+        if (trace != null)
         {
-            story.clear();
+            trace.clear();
         }
-        final Workload asked = workload.keep(number -> isKept.test(faults.size() + number));
-        final Judge<M> judge = new Judge<>(machines, invariants, asked, longest, story == null ? null : story::add,
-            fault -> happened.add(faults.indexOf(fault)), name -> onAsked(asked, name));
+        final Workload kept = workload.keep(number -> isKept.test(faults.size() + number));
+        final Judge<M> judge = new Judge<>(machines, invariants, kept, longest, trace == null ? null : trace::add,
+            fault -> happened.add(faults.indexOf(fault)), name -> onAsked(kept, name));
         try
         {
-            final MachineRun run = new MachineRun(plan(asked), judge, number -> isKept.test(faults.indexOf(number)));
+            final MachineRun run = new MachineRun(plan(kept), judge, number -> isKept.test(faults.indexOf(number)));
             judge.clock(run::nowNs);
             run.run();
-            judge.checkEnd();
+            judge.clients.checkEnd();
             return null;
         }
         catch (final LongCommand found)
@@ -122,11 +122,11 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /** Programs' requests are not drawn in advance, so they cannot be left out. */
-    private void onAsked(final Workload asked, final Name name)
+    private void onAsked(final Workload kept, final Name name)
     {
-        if (asked.programOf(name.client()) <= 0)
+        if (kept.programOf(name.client()) <= 0)
         {
-            happened.add(faults.size() + asked.indexOf(name));
+            happened.add(faults.size() + kept.indexOf(name));
         }
     }
 
@@ -155,8 +155,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         final List<Integer> all = List.copyOf(happened);
         final List<Integer> enough =
             Shrinker.shrink(all, MAX_RUNS, numbers -> failure.isSame(run(numbers::contains, null)));
-        final List<String> story = new ArrayList<>();
-        final Failure smallest = run(enough::contains, story);
+        final List<String> trace = new ArrayList<>();
+        final Failure smallest = run(enough::contains, trace);
         final StringBuilder text = new StringBuilder();
         if (failure.isSame(smallest))
         {
@@ -166,7 +166,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
                 .append(workload.size() == 0 ? "" :
                     enough.size() - faultsKept + " of " + workload.size() + " commands, ")
                 .append(faultsKept).append(" of ").append(faults.size()).append(" faults. The last events:");
-            story.subList(Math.max(0, story.size() - MAX_LINES), story.size())
+            trace.subList(Math.max(0, trace.size() - MAX_LINES), trace.size())
                 .forEach(line -> text.append("\n  ").append(line));
         }
         else
@@ -176,7 +176,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
         if (lines != null)
         {
-            story.forEach(lines);
+            trace.forEach(lines);
         }
         text.append("\nTo replay it with a full trace: .trace().run(Seeds.of(").append(seed).append("))");
         return new AssertionError(text.toString(), failure.getCause());

@@ -4,10 +4,7 @@ package io.synod.simulation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 
-import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.MachineKind;
 import io.synod.SynodException;
@@ -19,30 +16,14 @@ abstract class SimulatedCatalog
     final VirtualWorld world;
     private final Map<String, MachineKind> kinds;
 
-    /** One process's requests to the catalog. */
-    interface Client
-    {
-        CompletableFuture<LogInfo> create(String name, LogOptions options, boolean mayExist);
-
-        /** Completes when the log can be used. */
-        CompletableFuture<SimulatedLog> open(String name);
-
-        CompletableFuture<LogInfo> alter(String name, UnaryOperator<LogOptions> change);
-
-        CompletableFuture<Void> drop(String name);
-
-        CompletableFuture<Optional<LogInfo>> find(String name);
-
-        CompletableFuture<List<LogInfo>> list(String prefix);
-    }
-
     SimulatedCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds)
     {
         this.world = world;
         this.kinds = kinds;
     }
 
-    abstract Client connect(VirtualProcess process);
+    /** Creates a process on a node, or {@link io.synod.simulator.WholeNodes#OUTSIDE}, with a client of this catalog. */
+    abstract VirtualProcess newProcess(int nodeId, String name);
 
     /** Creates the logs that exist from the start. */
     abstract void createAll(Map<String, LogOptions> logs);

@@ -81,8 +81,8 @@ public final class Simulation<M extends ReplicatedStateMachine>
     private static final int MAX_PROGRAMS = 100;
 
     private final Supplier<M> machines;
-    private final List<Crowd> submitters = new ArrayList<>();
-    private final List<Crowd> askers = new ArrayList<>();
+    private final List<ClientGroup> submitters = new ArrayList<>();
+    private final List<ClientGroup> askers = new ArrayList<>();
     private final List<Supplier<? extends Program>> programs = new ArrayList<>();
     private final List<Invariant<M>> invariants = new ArrayList<>();
     private final Map<String, Integer> faults = new ConcurrentSkipListMap<>();
@@ -135,7 +135,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
      */
     public Simulation<M> clients(final int count, final Function<? super Random, byte[]> source)
     {
-        submitters.add(new Crowd(count, source));
+        submitters.add(new ClientGroup(count, source));
         return this;
     }
 
@@ -148,7 +148,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
      */
     public Simulation<M> questions(final int count, final Function<? super Random, byte[]> source)
     {
-        askers.add(new Crowd(count, source));
+        askers.add(new ClientGroup(count, source));
         return this;
     }
 
@@ -388,16 +388,16 @@ public final class Simulation<M extends ReplicatedStateMachine>
 
     private int commandsOfEach()
     {
-        final int clients = Crowd.size(submitters) + Crowd.size(askers);
+        final int clients = ClientGroup.size(submitters) + ClientGroup.size(askers);
         return clients == 0 ? 0 : (commands + clients - 1) / clients;
     }
 
     private SeedTrial<M> newTrial(final long seed, final int each)
     {
         return new SeedTrial<>(seed,
-            new MachineSettings(members, hasFaults, hasSteadyClocks, hasAnyConsistency, hasRestores), machines,
-            invariants,
-            new Workload(Crowd.draw(submitters, seed, each), Crowd.draw(askers, -seed, each), programs, text));
+            new MachineSettings(members, hasFaults, hasSteadyClocks, hasAnyConsistency, hasRestores),
+            machines, invariants, new Workload(
+                ClientGroup.draw(submitters, seed, each), ClientGroup.draw(askers, -seed, each), programs, text));
     }
 
     static int inRange(final String name, final int value, final int greatest)

@@ -7,6 +7,8 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.synod.simulator.Fault;
+
 /** Formats bytes and times for failure reports. */
 final class Texts
 {
@@ -45,7 +47,7 @@ final class Texts
     static String ofTimers(final Map<Long, Long> timers)
     {
         return timers.isEmpty() ? "none" : timers.entrySet().stream()
-            .map(timer -> timer.getKey() + (timer.getValue() == Subject.CANCELLED ? " cancelled" :
+            .map(timer -> timer.getKey() + (timer.getValue() == MachineInstance.CANCELLED ? " cancelled" :
                 " at " + timer.getValue()))
             .collect(Collectors.joining(", "));
     }
@@ -53,5 +55,30 @@ final class Texts
     static String ofTime(final long nowNs)
     {
         return String.format("%.3f s", nowNs / SECOND_NS);
+    }
+
+    static String ofFault(final Fault fault)
+    {
+        final String member = "member " + fault.member();
+        final String time = ofTime(fault.amount());
+        return "FAULT: " + switch (fault.kind())
+        {
+            case CRASH -> member + " crashes for " + time;
+            case CRASH_INSIDE -> member + " will crash in the middle of an operation";
+            case CRASH_ALL -> "all members crash for " + time;
+            case PAUSE -> member + " pauses for " + time;
+            case SHAPE -> member + " is cut off from the others";
+            case CUT -> "the link between members " + fault.member() + " and " + fault.other() + " is cut";
+            case HEAL_ALL -> "all links are up again";
+            case HAND_OVER -> "the leader transfers leadership to member " + fault.other();
+            case CLOCK_STEP -> "the clock of " + member + " jumps by " + time;
+            case EXPIRE -> "a session is closed by the leader";
+            case CLIENT_CUT -> "a client is cut off from " + member + " for " + time;
+            case CLIENT_LOSS -> "messages in flight between a client and " + member + " are lost";
+            case CLIENT_PAUSE -> "a client pauses for " + time;
+            case CLIENT_VANISH -> "a client crashes and restarts";
+            case RESTORE -> "a backup is taken; in " + time + " the cluster is restored from it";
+            default -> fault.kind() + " at " + member;
+        };
     }
 }

@@ -30,10 +30,10 @@ final class VirtualCatalog extends SimulatedCatalog
     @Override
     void createAll(final Map<String, LogOptions> first)
     {
-        first.forEach(this::create);
+        first.forEach(this::createLog);
     }
 
-    private SimulatedLog create(final String name, final LogOptions options)
+    private SimulatedLog createLog(final String name, final LogOptions options)
     {
         if (logs.containsKey(name))
         {
@@ -42,7 +42,7 @@ final class VirtualCatalog extends SimulatedCatalog
         final MachineKind kind = kindOf(name, options);
         final List<Integer> replicas = IntStream.range(0, options.replicas()).boxed().toList();
         final LogInfo info = new LogInfo(name, ++lastId, options, replicas, LogInfo.State.LIVE);
-        final VirtualLog log = new VirtualLog(world, this, info, kind);
+        final VirtualLog log = new VirtualLog(this, info, kind);
         logs.put(name, log);
         log.start();
         return log;
@@ -54,7 +54,7 @@ final class VirtualCatalog extends SimulatedCatalog
         return Optional.ofNullable(logs.get(name));
     }
 
-    private Void drop(final String name)
+    private Void dropLog(final String name)
     {
         logs.get(get(name).info.name()).drop();
         logs.remove(name);
@@ -90,24 +90,30 @@ final class VirtualCatalog extends SimulatedCatalog
             }
             else
             {
-                drop(log.info.name());
+                dropLog(log.info.name());
             }
         }
     }
 
     @Override
-    Client connect(final VirtualProcess process)
+    VirtualProcess newProcess(final int nodeId, final String name)
     {
-        return new DelayedClient(this, process);
+        return new DelayedClient(nodeId, name);
     }
 
-    private record DelayedClient(VirtualCatalog catalog, VirtualProcess process) implements Client
+    /** A process whose requests reach the catalog after a random delay. */
+    private final class DelayedClient extends VirtualProcess
     {
+        DelayedClient(final int nodeId, final String name)
+        {
+            super(VirtualCatalog.this, nodeId, name);
+        }
+
         @Override
         public CompletableFuture<LogInfo> create(final String name, final LogOptions options, final boolean mayExist)
         {
             return call(() -> catalog.find(name).filter(log -> mayExist)
-                .orElseGet(() -> catalog.create(name, options)).info);
+                .orElseGet(() -> createLog(name, options)).info);
         }
 
         @Override
@@ -126,7 +132,7 @@ final class VirtualCatalog extends SimulatedCatalog
         @Override
         public CompletableFuture<Void> drop(final String name)
         {
-            return call(() -> catalog.drop(name));
+            return call(() -> dropLog(name));
         }
 
         @Override
@@ -144,8 +150,7 @@ final class VirtualCatalog extends SimulatedCatalog
 
         private <T> CompletableFuture<T> call(final Supplier<T> request)
         {
-            return process.executor.<T>newFuture()
-                .completeAsync(request, task -> process.after(catalog.world.delayNs(), task));
+            return executor.<T>newFuture().completeAsync(request, task -> after(world.delayNs(), task));
         }
     }
 }

@@ -42,10 +42,10 @@ final class VirtualLog extends SimulatedLog
     private int restores;
     private boolean isDropped;
 
-    VirtualLog(final VirtualWorld world, final VirtualCatalog catalog, final LogInfo info, final MachineKind kind)
+    VirtualLog(final VirtualCatalog catalog, final LogInfo info, final MachineKind kind)
     {
         super(info, kind);
-        this.world = world;
+        world = catalog.world;
         this.catalog = catalog;
         // Logs have different leaders, whose clocks need not agree.
         clockNs = EPOCH_NS + info.id() % 3 * 2_000L * VirtualWorld.MS;
@@ -56,7 +56,7 @@ final class VirtualLog extends SimulatedLog
         replicas.clear();
         if (kind != null)
         {
-            info.replicas().forEach(id -> replicas.add(new VirtualReplica(world, catalog, this, id)));
+            info.replicas().forEach(id -> replicas.add(new VirtualReplica(catalog, this, id)));
         }
         depose(world.delayNs());
     }
@@ -232,7 +232,7 @@ final class VirtualLog extends SimulatedLog
         {
             depose(world.between(VirtualWorld.MS, 300 * VirtualWorld.MS));
         }
-        replicas.set(replica.memberId(), new VirtualReplica(world, catalog, this, replica.memberId()));
+        replicas.set(replica.memberId(), new VirtualReplica(catalog, this, replica.memberId()));
         replica.close().forEach(query -> receiveAfter(world.delayNs(), 0, query));
     }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 
 import org.agrona.concurrent.NanoClock;
 
@@ -23,7 +22,7 @@ import io.synod.simulator.SimExecutor;
  * A program or a replica from one start to the next crash. Its tasks and its connections to the logs pause and die
  * together.
  */
-final class VirtualProcess implements SimExecutor.Owner, NamedLogs
+abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {
     final SimExecutor executor = new SimExecutor(this);
     /** The node on which it runs, or {@link WholeNodes#OUTSIDE}. */
@@ -31,21 +30,25 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     final SimulatedCatalog catalog;
     private final VirtualWorld world;
     private final String name;
-    private final SimulatedCatalog.Client catalogClient;
     private final Map<SimulatedLog, VirtualConnection> connections = new LinkedHashMap<>();
     private final Queue<Runnable> late = new ArrayDeque<>();
     private final List<Runnable> killActions = new ArrayList<>();
     private long pausedUntilNs;
     private boolean isAlive = true;
 
-    VirtualProcess(final VirtualWorld world, final SimulatedCatalog catalog, final int nodeId, final String name)
+    VirtualProcess(final SimulatedCatalog catalog, final int nodeId, final String name)
     {
-        this.world = world;
+        world = catalog.world;
         this.catalog = catalog;
         this.nodeId = nodeId;
         this.name = name;
-        catalogClient = catalog.connect(this);
     }
+
+    /** Asks the catalog to create a log. With {@code mayExist}, an existing log is no failure. */
+    abstract CompletableFuture<LogInfo> create(String logName, LogOptions options, boolean mayExist);
+
+    /** Completes when the log can be used. */
+    abstract CompletableFuture<SimulatedLog> open(String logName);
 
     @Override
     public long nowNs()
@@ -130,43 +133,19 @@ final class VirtualProcess implements SimExecutor.Owner, NamedLogs
     {
         return catalog.find(logName).filter(connections::containsKey).isPresent() ?
             executor.<OrderedLog>newFuture().completeAsync(() -> log(logName), Runnable::run) :
-            catalogClient.open(logName).thenApply(this::connect);
+            open(logName).thenApply(this::connect);
     }
 
     @Override
     public CompletableFuture<LogInfo> create(final String logName, final LogOptions options)
     {
-        return catalogClient.create(logName, options, false);
+        return create(logName, options, false);
     }
 
     @Override
     public CompletableFuture<LogInfo> createIfAbsent(final String logName, final LogOptions options)
     {
-        return catalogClient.create(logName, options, true);
-    }
-
-    @Override
-    public CompletableFuture<LogInfo> alter(final String logName, final UnaryOperator<LogOptions> change)
-    {
-        return catalogClient.alter(logName, change);
-    }
-
-    @Override
-    public CompletableFuture<Void> drop(final String logName)
-    {
-        return catalogClient.drop(logName);
-    }
-
-    @Override
-    public CompletableFuture<Optional<LogInfo>> find(final String logName)
-    {
-        return catalogClient.find(logName);
-    }
-
-    @Override
-    public CompletableFuture<List<LogInfo>> list(final String prefix)
-    {
-        return catalogClient.list(prefix);
+        return create(logName, options, true);
     }
 
     @Override

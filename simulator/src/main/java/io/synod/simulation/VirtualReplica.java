@@ -23,7 +23,7 @@ import io.synod.failure.Reason;
 final class VirtualReplica extends ReplicaContext implements ReplicatedStateMachine.Timers
 {
     private static final int SNAPSHOT_INTERVAL = 97;
-    private static final long PATIENCE_NS = 300 * VirtualWorld.MS;
+    private static final long MAX_DEFERRAL_NS = 300 * VirtualWorld.MS;
 
     private record Asked(VirtualRequest query, long leastSequence, long untilNs)
     {
@@ -39,10 +39,10 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
     private long awaitedTimerNs = Long.MAX_VALUE;
     private Runnable unwritten;
 
-    VirtualReplica(final VirtualWorld world, final VirtualCatalog catalog, final VirtualLog log, final int memberId)
+    VirtualReplica(final VirtualCatalog catalog, final VirtualLog log, final int memberId)
     {
-        super(world, catalog, log.info, memberId);
-        this.world = world;
+        super(catalog, log.info, memberId);
+        world = catalog.world;
         this.log = log;
         machine = log.kind.create(this);
         machine.onStart(this);
@@ -142,7 +142,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
             return;
         }
         final int index = applied;
-        final Map<Long, Long> itsTimers = new TreeMap<>(timers);
+        final Map<Long, Long> frozenTimers = new TreeMap<>(timers);
         unwritten = () ->
         {
             final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -154,7 +154,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
             {
                 throw new UncheckedIOException(ex);
             }
-            log.image = new VirtualLog.Image(index, out.toByteArray(), itsTimers);
+            log.image = new VirtualLog.Image(index, out.toByteArray(), frozenTimers);
             entry.compare("snapshot", log.image.state(), process);
         };
         if (snapshot.isFrozen())
@@ -179,9 +179,9 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
 
     void ask(final VirtualRequest query, final long leastSequence)
     {
-        queries.add(new Asked(query, leastSequence, world.nowNs() + PATIENCE_NS));
+        queries.add(new Asked(query, leastSequence, world.nowNs() + MAX_DEFERRAL_NS));
         process.after(0, this::answerQueries);
-        process.after(PATIENCE_NS, () ->
+        process.after(MAX_DEFERRAL_NS, () ->
         {
             if (!query.isDone())
             {

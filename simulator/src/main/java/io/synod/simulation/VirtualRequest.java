@@ -4,10 +4,9 @@ package io.synod.simulation;
 import java.util.function.BiConsumer;
 
 import io.synod.Consistency;
-import io.synod.simulator.LogClient;
 
 /** A command or query in flight. It gets one response, however many replicas apply it. */
-final class VirtualRequest implements LogClient.Request
+final class VirtualRequest
 {
     final byte[] bytes;
     /** Null for a command. */
@@ -31,31 +30,6 @@ final class VirtualRequest implements LogClient.Request
             isDone = true;
             onResponse.accept(result, failure);
         }
-    }
-
-    @Override
-    public byte[] bytes()
-    {
-        return bytes;
-    }
-
-    @Override
-    public Consistency consistency()
-    {
-        return consistency;
-    }
-
-    @Override
-    public void onReply(final long itsSequence, final byte[] reply)
-    {
-        sequence = itsSequence;
-        respond(reply, null);
-    }
-
-    @Override
-    public void onFailure(final RuntimeException failure)
-    {
-        respond(null, failure);
     }
 
     boolean isDone()

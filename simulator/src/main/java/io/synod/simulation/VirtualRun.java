@@ -25,7 +25,7 @@ final class VirtualRun
     private final VirtualWorld world;
     private final SimulatedCatalog catalog;
     private final Map<Class<?>, Object> shared = new HashMap<>();
-    private final List<Host> running = new ArrayList<>();
+    private final List<RunningProgram> running = new ArrayList<>();
 
     VirtualRun(final VirtualWorld world, final SimulatedCatalog catalog)
     {
@@ -56,16 +56,16 @@ final class VirtualRun
     @SuppressWarnings("FutureReturnValueIgnored")
     private void start(final int number, final Function<LogsHost, CompletableFuture<?>> program)
     {
-        final Host host = new Host(number, program);
-        running.add(host);
-        host.process.after(world.delayNs(), () -> program.apply(host).whenComplete((result, thrown) ->
+        final RunningProgram instance = new RunningProgram(number, program);
+        running.add(instance);
+        instance.process.after(world.delayNs(), () -> program.apply(instance).whenComplete((result, thrown) ->
         {
             if (thrown != null)
             {
                 world.fail(thrown);
             }
-            host.process.kill();
-            running.remove(host);
+            instance.process.kill();
+            running.remove(instance);
         }));
     }
 
@@ -108,34 +108,34 @@ final class VirtualRun
         }
     }
 
-    private void inject(final LogsFault kind, final Host host, final long durationNs)
+    private void inject(final LogsFault kind, final RunningProgram instance, final long durationNs)
     {
-        world.onFault(kind.name(), host.process);
+        world.onFault(kind.name(), instance.process);
         switch (kind)
         {
-            case PROGRAM_PAUSE -> host.process.pause(durationNs);
-            case PROGRAM_CUT -> host.process.cutOneConnection(durationNs);
+            case PROGRAM_PAUSE -> instance.process.pause(durationNs);
+            case PROGRAM_CUT -> instance.process.cutOneConnection(durationNs);
             default ->
             {
-                host.process.kill();
-                running.remove(host);
-                start(host.number, host.program);
+                instance.process.kill();
+                running.remove(instance);
+                start(instance.number, instance.program);
             }
         }
     }
 
-    private final class Host implements LogsHost
+    private final class RunningProgram implements LogsHost
     {
         private final int number;
         private final Function<LogsHost, CompletableFuture<?>> program;
         private final VirtualProcess process;
         private final Random random = new Random(world.random.nextLong());
 
-        private Host(final int number, final Function<LogsHost, CompletableFuture<?>> program)
+        private RunningProgram(final int number, final Function<LogsHost, CompletableFuture<?>> program)
         {
             this.number = number;
             this.program = program;
-            process = new VirtualProcess(world, catalog, WholeNodes.OUTSIDE, "program " + number);
+            process = catalog.newProcess(WholeNodes.OUTSIDE, "program " + number);
         }
 
         @Override

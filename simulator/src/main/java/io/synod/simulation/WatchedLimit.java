@@ -29,7 +29,7 @@ record WatchedLimit(StateLimit limit, Consumer<ByteBuffer> refusals) implements 
         final DirectBuffer refusal = limit.refusalOf(buffer, offset, length);
         if (refusal != null)
         {
-            refusals.accept(Subject.copy(refusal, 0, refusal.capacity()));
+            refusals.accept(MachineInstance.copy(refusal, 0, refusal.capacity()));
         }
         return refusal;
     }

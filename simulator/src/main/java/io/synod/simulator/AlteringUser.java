@@ -43,12 +43,7 @@ final class AlteringUser
 
     private CatalogClient connectCatalog()
     {
-        return new CatalogClient(new FaultyCatalogLink(whole, connect(Catalog.ID), true), random::nextLong);
-    }
-
-    private LogClient connect(final int logId)
-    {
-        return new LogClient(whole, logId, WholeNodes.OUTSIDE, whole.events::after);
+        return new CatalogClient(new FaultyCatalogLink(whole, whole.connect(Catalog.ID), true), random::nextLong);
     }
 
     private void create()
@@ -56,7 +51,7 @@ final class AlteringUser
         then(connectCatalog().create(name, LogOptions.defaults(), true), entry ->
         {
             id = entry.id();
-            log = connect(id);
+            log = whole.connect(id);
             OPERATORS.forEach(operator -> alter(connectCatalog(), operator, 1));
         });
     }
@@ -92,19 +87,23 @@ final class AlteringUser
     CompletableFuture<?> append()
     {
         final long before = whole.checker.acknowledged(id);
-        final LogClient.Call call = new LogClient.Call(new byte[1], null);
-        log.sendAfter(0, call);
         final CompletableFuture<Void> acknowledged = new CompletableFuture<>();
-        final CompletableFuture<?> unused = call.result.thenRun(() -> whole.events.after(0, () ->
+        log.sendAfter(0, new byte[1], null, (sequence, reply, failure) ->
         {
-            whole.checker.onAcknowledged(id, call.sequence, before);
-            acknowledged.complete(null);
-        }));
+            if (failure == null)
+            {
+                whole.events.after(0, () ->
+                {
+                    whole.checker.onAcknowledged(id, sequence, before);
+                    acknowledged.complete(null);
+                });
+            }
+        });
         return acknowledged;
     }
 
     /** Returns what this user still waits for, or null. */
-    String lack()
+    String pending()
     {
         checkAlterations();
         return id == 0 || altering > 0 ? "a request for " + name + " has no response" : null;

@@ -2,7 +2,6 @@
 package io.synod.simulator;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 
 import io.synod.Consistency;
 import io.synod.annotation.Internal;
@@ -14,12 +13,6 @@ import io.synod.annotation.Internal;
 @Internal
 public interface Application extends ClientListener, MachineSource
 {
-    /** Called before the first member starts. The phase is odd between a backup and the restore from it. */
-    default void restores(final IntSupplier phase)
-    {
-        // Most applications ignore restores.
-    }
-
     /** A fault is about to be injected or healed. */
     void onFault(Fault fault);
 

@@ -33,9 +33,9 @@ final class ByteLedger
 
     /**
      * How an entry reaches the member between two of its restarts: in a ballot's stream of accepts, or by a fetch if
-     * the ballot is {@link Ballot#NONE}. {@code life} changes each time that the member starts or crashes.
+     * the ballot is {@link Ballot#NONE}. {@code generation} changes each time that the member starts or crashes.
      */
-    private record Channel(int life, long ballot)
+    private record Channel(int generation, long ballot)
     {
     }
 
@@ -60,7 +60,7 @@ final class ByteLedger
     /** By peer: when it sent the oldest heartbeat that was still queued in its stream at the member's last fetch. */
     private final Map<Integer, Long> uninformedSinceNs = new HashMap<>();
     private final Map<Integer, Queue<Long>> queuedHeartbeats = new HashMap<>();
-    private int life;
+    private int generation;
     private long decidedAtRestart;
     private boolean hadHole;
     private long bytes;
@@ -85,13 +85,13 @@ final class ByteLedger
         if (templateId == AcceptDecoder.TEMPLATE_ID)
         {
             final AcceptDecoder accept = new AcceptDecoder().wrap(frame, BLOCK, AcceptDecoder.BLOCK_LENGTH, VERSION);
-            return add(new Copy(from, new Channel(life, accept.ballot()), accept.entry().slot(),
+            return add(new Copy(from, new Channel(generation, accept.ballot()), accept.entry().slot(),
                 accept.entry().originBallot(), topBallot, frame.capacity(), nowNs, arrivesNs));
         }
         if (templateId == FillDecoder.TEMPLATE_ID)
         {
             final FillDecoder fill = new FillDecoder().wrap(frame, BLOCK, FillDecoder.BLOCK_LENGTH, VERSION);
-            return add(new Copy(from, new Channel(life, Ballot.NONE), fill.entry().slot(),
+            return add(new Copy(from, new Channel(generation, Ballot.NONE), fill.entry().slot(),
                 fill.entry().originBallot(), topBallot, frame.capacity(), nowNs, arrivesNs));
         }
         bytes += frame.capacity();
@@ -153,9 +153,9 @@ final class ByteLedger
     }
 
     /** Records that this member has started or crashed. */
-    void onLife()
+    void onStartOrCrash()
     {
-        life++;
+        generation++;
         askedNs.clear();
         queuedHeartbeats.values().forEach(Queue::clear);
     }
@@ -186,10 +186,10 @@ final class ByteLedger
             for (int i = 0; i < ofSlot.size(); i++)
             {
                 final Copy copy = ofSlot.get(i);
-                final boolean isVoid =
+                final boolean isNotChosen =
                     !copy.isFill() && copy.channel.ballot < topBallot && copy.origin != chosen.chosenOrigin(copy.slot);
                 final boolean isReplaced = ofSlot.stream().skip(i + 1L).anyMatch(later -> replaces(later, copy));
-                explained += isVoid || isReplaced ? copy.length : 0;
+                explained += isNotChosen || isReplaced ? copy.length : 0;
             }
         }
         return bytes - explained;
@@ -197,7 +197,7 @@ final class ByteLedger
 
     private boolean replaces(final Copy later, final Copy copy)
     {
-        if (later.channel.life != copy.channel.life)
+        if (later.channel.generation != copy.channel.generation)
         {
             return copy.slot > decidedAtRestart - windowSlots;
         }
@@ -207,6 +207,6 @@ final class ByteLedger
         }
         // One copy is a fill and the other an accept, or the later copy comes from a deposed leader.
         final Copy accept = copy.isFill() ? later : copy;
-        return hadHole || life > 0 && accept.arrivesNs > askedNs.getOrDefault(copy.slot, Long.MAX_VALUE);
+        return hadHole || generation > 0 && accept.arrivesNs > askedNs.getOrDefault(copy.slot, Long.MAX_VALUE);
     }
 }

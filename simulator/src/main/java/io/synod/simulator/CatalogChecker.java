@@ -18,7 +18,7 @@ import io.synod.simulator.check.Violation;
 final class CatalogChecker
 {
     /** What has been decided in one log. */
-    static final class Truth
+    static final class DecidedState
     {
         SimCluster formation;
         Group group;
@@ -29,7 +29,7 @@ final class CatalogChecker
         int firstEpoch;
     }
 
-    private final Map<Integer, Truth> logs = new TreeMap<>();
+    private final Map<Integer, DecidedState> logs = new TreeMap<>();
     /** The newest state of the catalog that any node has had. */
     final Map<Integer, CatalogEntry> entries = new TreeMap<>();
     Zones zones = Zones.NONE;
@@ -38,20 +38,20 @@ final class CatalogChecker
     private final Map<Long, Long> digests = new HashMap<>();
     private long revision;
 
-    private Truth truthOf(final int id)
+    private DecidedState stateOf(final int id)
     {
-        return logs.computeIfAbsent(id, key -> new Truth());
+        return logs.computeIfAbsent(id, key -> new DecidedState());
     }
 
     /** Returns null until the log has been formed. */
     Group membershipOf(final int id)
     {
-        return truthOf(id).group;
+        return stateOf(id).group;
     }
 
     long acknowledged(final int id)
     {
-        return truthOf(id).acknowledged;
+        return stateOf(id).acknowledged;
     }
 
     boolean isDropped(final int id)
@@ -61,33 +61,33 @@ final class CatalogChecker
 
     void onFormed(final int id, final SimCluster formation, final Group group)
     {
-        final Truth truth = truthOf(id);
-        final boolean hasCommands = id == Catalog.ID ? revision > 0 : truth.acknowledged > 0;
+        final DecidedState state = stateOf(id);
+        final boolean hasCommands = id == Catalog.ID ? revision > 0 : state.acknowledged > 0;
         Violation.check(!hasCommands || dropped.contains(id), "C1", "a log with commands is formed again", id);
-        truth.formation = formation;
-        truth.group = group;
+        state.formation = formation;
+        state.group = group;
     }
 
     /** Records that a survivor continues a log. Returns false if a later recovery has superseded this one. */
     boolean onContinued(final int id, final SimCluster formation, final Group group)
     {
-        final Truth truth = truthOf(id);
-        if (group.epoch() < truth.firstEpoch)
+        final DecidedState state = stateOf(id);
+        if (group.epoch() < state.firstEpoch)
         {
             return false;
         }
-        Violation.check(group.epoch() > truth.group.epoch(), "C8",
+        Violation.check(group.epoch() > state.group.epoch(), "C8",
             "a log is continued with an epoch that old replicas have", id, group.epoch());
-        truth.firstEpoch = group.epoch();
-        truth.formation = formation;
-        truth.group = group;
-        truth.acknowledged = Math.min(truth.acknowledged, formation.order.commandCount());
+        state.firstEpoch = group.epoch();
+        state.formation = formation;
+        state.group = group;
+        state.acknowledged = Math.min(state.acknowledged, formation.order.commandCount());
         return true;
     }
 
     int firstEpoch(final int id)
     {
-        return truthOf(id).firstEpoch;
+        return stateOf(id).firstEpoch;
     }
 
     void onSetAside(final int id, final int node, final CatalogReplica replica, final boolean hasLeader)
@@ -110,12 +110,12 @@ final class CatalogChecker
 
     void onAcknowledged(final int id, final long sequence, final long acknowledgedBefore)
     {
-        final Truth truth = truthOf(id);
+        final DecidedState state = stateOf(id);
         Violation.check(dropped.contains(id) || sequence > acknowledgedBefore,
             "C1", "a log has lost acknowledged commands", id, sequence, acknowledgedBefore);
         Violation.check(!dropped.contains(id) || droppable.contains(id),
             "C1", "a client uses a log whose creation has started over", id);
-        truth.acknowledged = Math.max(truth.acknowledged, sequence);
+        state.acknowledged = Math.max(state.acknowledged, sequence);
     }
 
     /** Records that a client asks to drop the log that currently has this name. */
@@ -139,7 +139,7 @@ final class CatalogChecker
         {
             if (catalog.entry(id) == null)
             {
-                Violation.check(truthOf(id).acknowledged == 0 || droppable.contains(id),
+                Violation.check(stateOf(id).acknowledged == 0 || droppable.contains(id),
                     "C1", "a log with commands is dropped, though no client has asked for that", id);
                 dropped.add(id);
             }
@@ -158,19 +158,19 @@ final class CatalogChecker
         {
             entries.put(entry.id(), entry);
             final int wanted = MemberSet.size(entry.wanted().voters());
-            truthOf(entry.id()).fewestWanted = Math.min(truthOf(entry.id()).fewestWanted, wanted == 0 ? 64 : wanted);
+            stateOf(entry.id()).fewestWanted = Math.min(stateOf(entry.id()).fewestWanted, wanted == 0 ? 64 : wanted);
         }
     }
 
     void onMembership(final int id, final SimCluster formation, final Group group)
     {
-        final Truth truth = logs.get(id);
-        if (!formation.equals(truth.formation) || group.epoch() <= truth.group.epoch())
+        final DecidedState state = logs.get(id);
+        if (!formation.equals(state.formation) || group.epoch() <= state.group.epoch())
         {
             return;
         }
-        final Group before = truth.group;
-        truth.group = new Group(group.description(), group.fromSlot());
+        final Group before = state.group;
+        state.group = new Group(group.description(), group.fromSlot());
         final CatalogEntry entry = entries.get(id);
         Violation.check(entry == null || (group.voters() & ~entry.actual().members()) == MemberSet.EMPTY,
             "C3", "the catalog does not list a voter", id, group.epoch());
@@ -178,7 +178,7 @@ final class CatalogChecker
         final boolean isReplaced = gone != MemberSet.NOBODY && group.membership().isMember(gone) &&
             group.digest(gone) != before.digest(gone);
         Violation.check(id == WholeNodes.MAIN_LOG || gone == MemberSet.NOBODY || isReplaced ||
-            MemberSet.size(group.voters()) >= truth.fewestWanted,
+            MemberSet.size(group.voters()) >= state.fewestWanted,
             "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
     }
 
@@ -192,7 +192,7 @@ final class CatalogChecker
 
     void onDeleted(final int id, final int node, final long digest)
     {
-        final Group group = truthOf(id).group;
+        final Group group = stateOf(id).group;
         Violation.check(dropped.contains(id) || group == null || !group.isVoter(node) || group.digest(node) != digest,
             "C2", "a node deletes the directory of a voter", id, node);
     }
@@ -201,7 +201,7 @@ final class CatalogChecker
     {
         for (final CatalogEntry entry : entries.values())
         {
-            final Group group = truthOf(entry.id()).group;
+            final Group group = stateOf(entry.id()).group;
             Violation.check(group == null || !group.isVoter(node),
                 "C2", "a node is removed while it votes in a log", entry.id(), node);
         }

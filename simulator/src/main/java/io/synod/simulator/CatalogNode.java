@@ -23,7 +23,7 @@ import io.synod.transport.client.MemberOrder;
  * One node in the {@link WholeNodes} simulation: its replicas' directories, and the production catalog agent that opens
  * and deletes them.
  */
-final class CatalogNode implements Replicas, SimNode.Tenant
+final class CatalogNode implements Replicas
 {
     private static final long TICK_NS = 20_000_000L;
     private static final long DISK_NS = 5_000_000L;
@@ -51,7 +51,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private long agentStallNs;
     private long applierStallNs;
     private long applyLimit;
-    private int life;
+    private int crashes;
     private long dueNs;
 
     CatalogNode(final WholeNodes whole, final SimNode node)
@@ -61,7 +61,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         id = node.memberId;
         salvage = new CatalogSalvage(whole, this);
         node.shutDown();
-        node.host(this);
+        node.catalogNode = this;
     }
 
     /**
@@ -134,37 +134,36 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     /** Returns why the node's readiness probe fails; empty if it succeeds. */
     String unreadiness()
     {
-        return isRunning() ? readiness.look(agent.catalog(), node.nowNs()) : "the node is down";
+        return isRunning() ? readiness.look(agent.catalog(), node.clock.localNs()) : "the node is down";
     }
 
-    @Override
-    public long peers()
+    /** The nodes that get pulses. */
+    long peers()
     {
         return directories.get(WholeNodes.MAIN_LOG).membership().members();
     }
 
-    @Override
-    public void onStart()
+    /** Runs before the members start. */
+    void onStart()
     {
         formedAtStart = whole.logs().stream().map(LogInfo::id).toList();
         client = new LogClient(whole, Catalog.ID, id, node);
         agent = new CatalogAgent(
-            id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.nowNs());
+            id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.clock.localNs());
         readiness = new NodeReadiness(whole, this);
         dueNs = 0;
         node.after(0, this::tick);
     }
 
-    @Override
-    public void onCrash()
+    void onCrash()
     {
-        life++;
+        crashes++;
         agent = null;
         busy.clear();
         directories.values().forEach(CatalogReplica::onCrash);
         if (client != null)
         {
-            client.vanish();
+            client.crash();
         }
     }
 
@@ -206,11 +205,11 @@ final class CatalogNode implements Replicas, SimNode.Tenant
     private void tick()
     {
         node.after(whole.random.between(TICK_NS / 2, TICK_NS), this::tick);
-        final int ofLife = life;
+        final int crashesBefore = crashes;
         for (final CatalogReplica directory : directories.values())
         {
             directory.seek();
-            if (life != ofLife)
+            if (crashes != crashesBefore)
             {
                 return;
             }
@@ -224,7 +223,7 @@ final class CatalogNode implements Replicas, SimNode.Tenant
         }
         if (nowNs >= dueNs && nowNs >= agentStallNs)
         {
-            dueNs = nowNs + agent.work(node.nowNs());
+            dueNs = nowNs + agent.work(node.clock.localNs());
         }
     }
 

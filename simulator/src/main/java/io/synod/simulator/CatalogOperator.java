@@ -39,7 +39,7 @@ final class CatalogOperator
 
     void act()
     {
-        final CatalogNode node = whole.machines.get(whole.random.between(0, whole.machines.size() - 1));
+        final CatalogNode node = whole.random.pick(whole.machines);
         if (isBusy || whole.checker.entries.isEmpty())
         {
             return;
@@ -79,7 +79,7 @@ final class CatalogOperator
     /** Sometimes injects a fault just as a replica starts. Random faults would seldom hit those few milliseconds. */
     void onOpened(final CatalogNode node)
     {
-        if (isHarsh(0.05))
+        if (drawTargetedFault(0.05))
         {
             whole.events.after(whole.random.exponential(STEP_NS),
                 whole.random.chance(0.5) ? () -> damage(node) : () -> strike(node.id));
@@ -87,7 +87,7 @@ final class CatalogOperator
     }
 
     /** Draws whether a fault is aimed at a rare moment. Runs with other workloads leave these faults out. */
-    private boolean isHarsh(final double probability)
+    private boolean drawTargetedFault(final double probability)
     {
         return !whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(probability);
     }
@@ -115,11 +115,11 @@ final class CatalogOperator
     {
         if (!isBusy && !whole.isHealed && node.isRunning() && mayLoseDisk(node))
         {
-            spoil(node, node.ids().stream().filter(id -> whole.random.chance(0.5)).toList());
+            loseDirectories(node, node.ids().stream().filter(id -> whole.random.chance(0.5)).toList());
         }
     }
 
-    private void spoil(final CatalogNode node, final List<Integer> logIds)
+    private void loseDirectories(final CatalogNode node, final List<Integer> logIds)
     {
         if (whole.hasRepairs && whole.random.chance(0.7))
         {
@@ -141,7 +141,7 @@ final class CatalogOperator
         {
             return;
         }
-        final int id = logs.get(whole.random.between(0, logs.size() - 1)).id();
+        final int id = whole.random.pick(logs).id();
         for (final CatalogNode node : whole.machines)
         {
             if (node.isRunning() && node.directories.containsKey(id) && whole.random.chance(0.6))
@@ -152,7 +152,7 @@ final class CatalogOperator
                 }
                 else
                 {
-                    spoil(node, List.of(id));
+                    loseDirectories(node, List.of(id));
                 }
             }
         }
@@ -205,7 +205,7 @@ final class CatalogOperator
     private void admit(final CatalogNode node)
     {
         isBusy = true;
-        if (isHarsh(0.3))
+        if (drawTargetedFault(0.3))
         {
             leader().ifPresent(this::stall);
         }
@@ -220,7 +220,7 @@ final class CatalogOperator
         if (isAdmitted && whole.membership().isVoter(node.id))
         {
             isBusy = false;
-            if (isHarsh(0.5))
+            if (drawTargetedFault(0.5))
             {
                 removeSoon(whole.random.chance(0.6) ? node : leader().orElse(node));
             }
@@ -254,7 +254,7 @@ final class CatalogOperator
         {
             node.erase();
             isBusy = false;
-            if (isHarsh(0.5))
+            if (drawTargetedFault(0.5))
             {
                 admit(node);
             }
@@ -263,10 +263,10 @@ final class CatalogOperator
         leader().filter(leader -> whole.membership().isMember(node.id) && leader.mayRemove(node.id)).ifPresent(leader ->
         {
             whole.checker.onRemoved(node.id);
-            if (isHarsh(0.4))
+            if (drawTargetedFault(0.4))
             {
                 // An earlier request may have reached a former leader.
-                final CatalogNode asked = whole.machines.get(whole.random.between(0, whole.machines.size() - 1));
+                final CatalogNode asked = whole.random.pick(whole.machines);
                 final boolean isWaiting = asked.isRunning() && !asked.mayRemove(node.id);
                 stall(isWaiting ? asked : leader);
             }

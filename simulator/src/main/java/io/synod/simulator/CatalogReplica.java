@@ -59,7 +59,7 @@ final class CatalogReplica
         this.nodeId = nodeId;
         this.id = id;
         incarnation = whole.newIncarnation();
-        digest = SimBirth.digestOf(nodeId, incarnation);
+        digest = MemberOrigin.digestOf(nodeId, incarnation);
     }
 
     /** Opens the directory to found or join the log. A running replica is restarted. */
@@ -80,7 +80,7 @@ final class CatalogReplica
         if (log != null)
         {
             member().dieForGood();
-            log.replace(SimBirth.absent(nodeId));
+            log.replace(MemberOrigin.absent(nodeId));
         }
     }
 
@@ -169,7 +169,7 @@ final class CatalogReplica
     /** The last slot that the running replica's state machine has applied. */
     long appliedThrough()
     {
-        return member().clientSide.hostedSnapshots().appliedThrough();
+        return member().clientSide.machineSnapshots().appliedThrough();
     }
 
     LogMembership membership()
@@ -243,7 +243,7 @@ final class CatalogReplica
     {
         log = formed;
         membership = membershipOf(group);
-        log.replace(new SimBirth(nodeId, incarnation, group.description(), group.fromSlot(), backup));
+        log.replace(new MemberOrigin(nodeId, incarnation, group.description(), group.fromSlot(), backup));
         final SimMember member = member();
         if (whole.isHealed)
         {

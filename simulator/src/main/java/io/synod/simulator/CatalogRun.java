@@ -41,7 +41,7 @@ public final class CatalogRun
     {
         final boolean isQuiet = seed % 3 == 0;
         // A later change of nodes can hide the effect of a bug, so some quiet runs have only a few changes.
-        final boolean isRestless = isQuiet && seed % 9 != 3;
+        final boolean changesNodesOften = isQuiet && seed % 9 != 3;
         final List<CatalogUser> users = IntStream.rangeClosed(1, isQuiet ? 1 : random.between(2, 8))
             .mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();
         for (int i = random.between(0, isQuiet ? 3 : 40); i > 0; i--)
@@ -49,7 +49,7 @@ public final class CatalogRun
             final int nodeId = random.between(0, whole.machines.size() - 1);
             whole.events.after(random.between(0, FAULTS_NS), () -> whole.operator.strike(nodeId));
         }
-        for (int i = isRestless ? 100 : random.between(2, 12); i > 0; i--)
+        for (int i = changesNodesOften ? 100 : random.between(2, 12); i > 0; i--)
         {
             whole.events.after(random.between(0, FAULTS_NS - 1), whole.operator::act);
         }
@@ -58,7 +58,7 @@ public final class CatalogRun
         {
             whole.events.after(random.between(FAULTS_NS / 8, FAULTS_NS - 1), whole.operator::wreck);
         }
-        whole.pass(FAULTS_NS);
+        whole.events.runFor(FAULTS_NS);
         whole.settle(() -> users.stream().filter(user -> !user.isServed()).findFirst()
             .map(user -> user.name + " is not served: " + whole.checker.entries.values()).orElse(null));
         if (whole.hasRepairs)

@@ -35,14 +35,10 @@ final class CatalogUser
     {
         this.whole = whole;
         this.name = name;
-        catalog = new CatalogClient(new FaultyCatalogLink(whole, connect(Catalog.ID), false), whole.random::nextLong);
+        catalog =
+            new CatalogClient(new FaultyCatalogLink(whole, whole.connect(Catalog.ID), false), whole.random::nextLong);
         dropChance = whole.random.pick(0, 0, 5, 40) / 100.0;
         next();
-    }
-
-    private LogClient connect(final int logId)
-    {
-        return new LogClient(whole, logId, WholeNodes.OUTSIDE, whole.events::after);
     }
 
     /** Whether the log exists, and has acknowledged a command since the nodes were healed. */
@@ -72,7 +68,7 @@ final class CatalogUser
             {
                 Violation.check(entry.actual().epoch() > 0, "C1", "a client gets a log that is not formed", entry.id());
                 id = entry.id();
-                log = connect(id);
+                log = whole.connect(id);
                 isAppending = false;
                 append();
             });
@@ -205,14 +201,12 @@ final class CatalogUser
         final int logId = id;
         final long before = whole.checker.acknowledged(logId);
         final int firstEpoch = whole.checker.firstEpoch(logId);
-        final LogClient.Call call = new LogClient.Call(new byte[1], null);
-        log.sendAfter(0, call);
-        final CompletableFuture<?> unused = call.result.whenComplete((reply, failure) -> whole.events.after(0, () ->
+        log.sendAfter(0, new byte[1], null, (sequence, reply, failure) -> whole.events.after(0, () ->
         {
             isAppending &= logId != id;
             if (failure == null && firstEpoch == whole.checker.firstEpoch(logId))
             {
-                whole.checker.onAcknowledged(logId, call.sequence, before);
+                whole.checker.onAcknowledged(logId, sequence, before);
                 isServed = whole.isHealed;
             }
         }));

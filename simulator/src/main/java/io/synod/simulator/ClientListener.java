@@ -10,10 +10,14 @@ import io.synod.annotation.Internal;
 public interface ClientListener
 {
     /** A client has begun a session. {@code numbers} maps a command's place in the session, from 1, to its number. */
-    void onSession(int client, long sessionId, LongToIntFunction numbers);
+    default void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
+    {
+    }
 
     /** A client receives the acknowledgement of a command. */
-    void onAcknowledged(int client, int number, long sequence);
+    default void onAcknowledged(final int client, final int number, final long sequence)
+    {
+    }
 
     /**
      * A client receives an answer. For a query, {@code sequence} is the last command that the queried state includes.

@@ -47,4 +47,18 @@ public final class EventQueue
         next.action.run();
         return true;
     }
+
+    /** Runs events until the virtual time reaches the limit. */
+    void runUntil(final long limitNs)
+    {
+        while (step(limitNs))
+        {
+            // Each step has run one event.
+        }
+    }
+
+    void runFor(final long durationNs)
+    {
+        runUntil(nowNs + durationNs);
+    }
 }

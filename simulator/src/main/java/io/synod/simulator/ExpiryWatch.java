@@ -7,7 +7,6 @@ import org.agrona.collections.Long2LongHashMap;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.KeepAliveDecoder;
 import io.synod.memory.MemoryRecord;
-import io.synod.protocol.Ballot;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Role;
@@ -24,7 +23,7 @@ final class ExpiryWatch
 
     private final int memberId;
     private final long timeoutNs;
-    private final Long2LongHashMap signNs = new Long2LongHashMap(Long.MIN_VALUE / 2);
+    private final Long2LongHashMap activeNs = new Long2LongHashMap(Long.MIN_VALUE / 2);
     private long ledBallot;
     private long ledSinceNs;
     private long nowNs;
@@ -51,22 +50,17 @@ final class ExpiryWatch
         final int templateId = frame.getShort(ClientHeaderDecoder.templateIdEncodingOffset());
         if (templateId == KeepAliveDecoder.TEMPLATE_ID)
         {
-            onSign(frame.getLong(ClientHeaderDecoder.ENCODED_LENGTH + KeepAliveDecoder.sessionIdEncodingOffset()));
+            final int offset = ClientHeaderDecoder.ENCODED_LENGTH + KeepAliveDecoder.sessionIdEncodingOffset();
+            activeNs.put(frame.getLong(offset), nowNs);
         }
-    }
-
-    private void onSign(final long sessionId)
-    {
-        signNs.put(sessionId, nowNs);
     }
 
     void onAppend(final MemoryRecord record)
     {
-        final boolean isOwn = record.type() == MemoryRecord.Type.ACCEPT &&
-            record.originBallot() == record.ballot() && Ballot.memberId(record.ballot()) == memberId;
+        final boolean isOwn = record.type() == MemoryRecord.Type.ACCEPT && Trace.isProposal(memberId, record);
         if (isOwn && record.kind() == EntryKind.SESSION_OPEN)
         {
-            onSign(record.slot());
+            activeNs.put(record.slot(), nowNs);
         }
         else if (isOwn && record.kind() == EntryKind.SESSION_CLOSE &&
             record.body().getInt(REASON_OFFSET) == BatchDescriptor.EXPIRED)
@@ -74,8 +68,8 @@ final class ExpiryWatch
             final long sessionId = BatchDescriptor.sessionId(record.body(), 0);
             Violation.check(nowNs - ledSinceNs >= timeoutNs, "V5", "a new leader lets a session expire", memberId,
                 sessionId, nowNs - ledSinceNs, timeoutNs);
-            Violation.check(nowNs - signNs.get(sessionId) >= timeoutNs, "V5", "a session expires that was heard",
-                memberId, sessionId, nowNs - signNs.get(sessionId), timeoutNs);
+            Violation.check(nowNs - activeNs.get(sessionId) >= timeoutNs, "V5", "a session expires that was heard",
+                memberId, sessionId, nowNs - activeNs.get(sessionId), timeoutNs);
         }
     }
 }

@@ -13,10 +13,10 @@ record FaultInjector(SimCluster cluster)
         switch (fault.kind())
         {
             case CRASH -> member.crash(fault.amount());
-            case CRASH_INSIDE -> member.crashInside(fault.other());
+            case CRASH_INSIDE -> member.crashPoint.arm(fault.other());
             case CRASH_ALL -> cluster.members.forEach(each -> each.crash(fault.amount()));
             case PAUSE -> member.pause(fault.amount());
-            case CLOCK_STEP -> member.stepClock(fault.amount());
+            case CLOCK_STEP -> member.clock.step(fault.amount());
             case SLOW_DISK -> member.disk.slow(fault.amount());
             case FAILING_DISK -> member.disk.fail();
             case ROT -> member.rot(fault.amount(), fault.other() == 0);
@@ -53,16 +53,8 @@ record FaultInjector(SimCluster cluster)
         switch (fault.kind())
         {
             case CUT_ONE_WAY -> network.set(a, b, false);
-            case CUT ->
-            {
-                network.set(a, b, false);
-                network.set(b, a, false);
-            }
-            case HEAL ->
-            {
-                network.set(a, b, true);
-                network.set(b, a, true);
-            }
+            case CUT -> network.setBothWays(a, b, false);
+            case HEAL -> network.setBothWays(a, b, true);
             case SHAPE -> network.shape(b, a);
             case FLAP -> flap(a, b, fault.amount(), 8);
             default -> network.healAll();
@@ -71,9 +63,7 @@ record FaultInjector(SimCluster cluster)
 
     private void flap(final int a, final int b, final long intervalNs, final int times)
     {
-        final boolean up = times % 2 != 0;
-        cluster.network.set(a, b, up);
-        cluster.network.set(b, a, up);
+        cluster.network.setBothWays(a, b, times % 2 != 0);
         if (times > 1)
         {
             cluster.events.after(intervalNs, () -> flap(a, b, intervalNs, times - 1));

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 import io.synod.annotation.Internal;
 
@@ -16,34 +17,32 @@ public final class FaultPlan
     /** Makes a fault last longer than the run. */
     private static final int FOR_GOOD = 1000;
 
-    private FaultPlan()
+    private final SimOptions options;
+    private final long timeoutNs;
+    private final List<Fault> plan = new ArrayList<>();
+
+    private FaultPlan(final SimOptions options)
     {
+        this.options = options;
+        timeoutNs = options.timing().leaderTimeoutNs();
+        final SimRandom random = new SimRandom(options.seed(), "faults");
+        repeat(options.crashes(), () -> addCrash(random));
+        repeat(options.linkChanges(), () -> addLinkChange(random));
+        repeat(options.otherFaults(), () -> addOther(random));
+        addCampaigns(random);
+        repeat(options.disks().rots(), () -> addRot(random));
+        final SimRandom ofClients = new SimRandom(options.seed(), "clientFaults");
+        repeat(options.clients().faults(), () -> addClientFault(ofClients));
+        addLostLeaders(new SimRandom(options.seed(), "lostLeaders"));
+        addMembershipChanges(new SimRandom(options.seed(), "memberships"));
+        addRestores(new SimRandom(options.seed(), "restores"));
+        addFullDisks(new SimRandom(options.seed(), "fullDisks"));
     }
 
     /** Draws a plan, in order of time. {@code isKept} selects faults by their numbers. */
     public static List<Fault> draw(final SimOptions options, final IntPredicate isKept)
     {
-        final SimRandom random = new SimRandom(options.seed(), "faults");
-        final List<Fault> plan = new ArrayList<>();
-        for (int i = 0; i < options.crashes(); i++)
-        {
-            plan.add(crash(plan.size(), options, random));
-        }
-        for (int i = 0; i < options.linkChanges(); i++)
-        {
-            plan.add(linkChange(plan.size(), options, random));
-        }
-        for (int i = 0; i < options.otherFaults(); i++)
-        {
-            plan.add(other(plan.size(), options, random));
-        }
-        addCampaigns(plan, options, random);
-        addRot(plan, options, random);
-        addClientFaults(plan, options);
-        addLostLeaders(plan, options);
-        addMembershipChanges(plan, options);
-        addRestores(plan, options);
-        addFullDisks(plan, options);
+        final List<Fault> plan = new FaultPlan(options).plan;
         plan.removeIf(fault -> !isKept.test(fault.number()));
         plan.sort(Comparator.comparingLong(Fault::timeNs));
         return plan;
@@ -53,14 +52,13 @@ public final class FaultPlan
      * Adds needless campaigns, either by random members or repeatedly by one. Sometimes the candidate is isolated
      * before it wins and then campaigns again, so that old promises are still in flight while new ones never arrive.
      */
-    private static void addCampaigns(final List<Fault> plan, final SimOptions options, final SimRandom random)
+    private void addCampaigns(final SimRandom random)
     {
-        final int restless = random.between(0, options.memberCount() - 1);
+        final int repeatedCandidate = anyMember(random);
         final boolean isOne = random.chance(0.5);
-        final long timeoutNs = options.timing().leaderTimeoutNs();
         for (int i = 0; i < options.campaigns(); i++)
         {
-            final int member = isOne ? restless : random.between(0, options.memberCount() - 1);
+            final int member = isOne ? repeatedCandidate : anyMember(random);
             final long timeNs = random.between(0L, options.safetyNs());
             plan.add(new Fault(plan.size(), timeNs, Fault.Kind.CAMPAIGN, member, 0, 0));
             if (random.chance(0.4) && timeNs < options.safetyNs() - 6 * timeoutNs)
@@ -73,46 +71,36 @@ public final class FaultPlan
         }
     }
 
-    private static void addRot(final List<Fault> plan, final SimOptions options, final SimRandom random)
+    private void addRot(final SimRandom random)
     {
-        for (int i = 0; i < options.disks().rots(); i++)
+        int member = anyMember(random);
+        while ((options.disks().rotten() >>> member & 1) == 0)
         {
-            int member = random.between(0, options.memberCount() - 1);
-            while ((options.disks().rotten() >>> member & 1) == 0)
-            {
-                member = random.between(0, options.memberCount() - 1);
-            }
-            plan.add(new Fault(plan.size(), random.between(0L, options.safetyNs()), Fault.Kind.ROT, member,
-                random.between(0, 9), random.exponential(options.timing().leaderTimeoutNs())));
+            member = anyMember(random);
         }
+        plan.add(new Fault(plan.size(), random.between(0L, options.safetyNs()), Fault.Kind.ROT, member,
+            random.between(0, 9), random.exponential(timeoutNs)));
     }
 
-    private static void addClientFaults(final List<Fault> plan, final SimOptions options)
+    private void addClientFault(final SimRandom random)
     {
-        final SimRandom random = new SimRandom(options.seed(), "clientFaults");
-        final long timeoutNs = options.clients().sessionTimeoutNs();
-        for (int i = 0; i < options.clients().faults(); i++)
+        final double dice = random.between(0.0, 1.0);
+        final int other = random.between(0, Integer.MAX_VALUE - 1);
+        if (dice < 0.35)
         {
-            final double dice = random.between(0.0, 1.0);
-            final int other = random.between(0, Integer.MAX_VALUE - 1);
-            if (dice < 0.35)
-            {
-                plan.add(make(plan.size(), Fault.Kind.CLIENT_CUT, options, random, other,
-                    random.exponential(timeoutNs)));
-            }
-            else if (dice < 0.7)
-            {
-                plan.add(make(plan.size(), Fault.Kind.CLIENT_LOSS, options, random, other, 0));
-            }
-            else if (dice < 0.9)
-            {
-                plan.add(make(plan.size(), Fault.Kind.CLIENT_PAUSE, options, random, other,
-                    random.exponential(timeoutNs)));
-            }
-            else
-            {
-                plan.add(make(plan.size(), Fault.Kind.CLIENT_VANISH, options, random, other, 0));
-            }
+            add(Fault.Kind.CLIENT_CUT, random, other, random.exponential(options.clients().sessionTimeoutNs()));
+        }
+        else if (dice < 0.7)
+        {
+            add(Fault.Kind.CLIENT_LOSS, random, other, 0);
+        }
+        else if (dice < 0.9)
+        {
+            add(Fault.Kind.CLIENT_PAUSE, random, other, random.exponential(options.clients().sessionTimeoutNs()));
+        }
+        else
+        {
+            add(Fault.Kind.CLIENT_VANISH, random, other, 0);
         }
     }
 
@@ -120,10 +108,8 @@ public final class FaultPlan
      * Isolates successive leaders with their undecided entries, so that different values compete for the same slots.
      * Sometimes a member that may lack these entries campaigns immediately.
      */
-    private static void addLostLeaders(final List<Fault> plan, final SimOptions options)
+    private void addLostLeaders(final SimRandom random)
     {
-        final SimRandom random = new SimRandom(options.seed(), "lostLeaders");
-        final long timeoutNs = options.timing().leaderTimeoutNs();
         final int count = options.linkChanges() > 0 && random.chance(0.3) ? random.between(3, 10) : 0;
         long timeNs = random.between(timeoutNs, options.safetyNs() / 2);
         for (int i = 0; i < count && timeNs < options.safetyNs(); i++)
@@ -131,7 +117,7 @@ public final class FaultPlan
             plan.add(new Fault(plan.size(), timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
             if (random.chance(0.5))
             {
-                final int member = random.between(0, options.memberCount() - 1);
+                final int member = anyMember(random);
                 final long campaignNs = timeNs + random.between(0L, timeoutNs);
                 plan.add(new Fault(plan.size(), campaignNs, Fault.Kind.CAMPAIGN, member, 0, 0));
             }
@@ -139,104 +125,105 @@ public final class FaultPlan
         }
     }
 
-    private static void addMembershipChanges(final List<Fault> plan, final SimOptions options)
+    private void addMembershipChanges(final SimRandom random)
     {
-        final SimRandom random = new SimRandom(options.seed(), "memberships");
-        final boolean isWanted = options.otherFaults() > 0 && options.disks().rots() == 0 && random.chance(0.4);
-        final int count = isWanted ? random.between(2, 16) : 0;
-        for (int i = 0; i < count; i++)
+        if (options.otherFaults() > 0 && options.disks().rots() == 0 && random.chance(0.4))
         {
-            plan.add(make(plan.size(), Fault.Kind.CHANGE_MEMBERS, options, random, random.between(0, 1 << 20), 0));
+            repeat(random.between(2, 16), () -> add(Fault.Kind.CHANGE_MEMBERS, random, random.between(0, 1 << 20), 0));
         }
     }
 
     /** Adds faults that fill one or more disks permanently. */
-    private static void addFullDisks(final List<Fault> plan, final SimOptions options)
+    private void addFullDisks(final SimRandom random)
     {
-        final SimRandom random = new SimRandom(options.seed(), "fullDisks");
-        final boolean isWanted = options.otherFaults() > 0 && random.chance(0.3);
-        final int count = isWanted ? random.between(1, options.memberCount()) : 0;
-        for (int i = 0; i < count; i++)
+        if (options.otherFaults() > 0 && random.chance(0.3))
         {
-            plan.add(make(plan.size(), Fault.Kind.FULL_DISK, options, random, 0, FOR_GOOD * options.safetyNs()));
+            repeat(random.between(1, options.memberCount()),
+                () -> add(Fault.Kind.FULL_DISK, random, 0, FOR_GOOD * options.safetyNs()));
         }
     }
 
-    private static void addRestores(final List<Fault> plan, final SimOptions options)
+    private void addRestores(final SimRandom random)
     {
-        final SimRandom random = new SimRandom(options.seed(), "restores");
-        final int count = options.otherFaults() > 0 && random.chance(0.2) ? random.between(1, 3) : 0;
-        for (int i = 0; i < count; i++)
+        if (options.otherFaults() > 0 && random.chance(0.2))
         {
-            plan.add(make(plan.size(), Fault.Kind.RESTORE, options, random, 0,
-                random.exponential(2 * options.timing().leaderTimeoutNs())));
+            repeat(random.between(1, 3), () -> add(Fault.Kind.RESTORE, random, 0, random.exponential(2 * timeoutNs)));
         }
     }
 
-    private static Fault crash(final int number, final SimOptions options, final SimRandom random)
+    private void addCrash(final SimRandom random)
     {
-        final long downNs = random.exponential(options.timing().leaderTimeoutNs() * random.between(1, 10) / 5);
+        final long downNs = random.exponential(timeoutNs * random.between(1, 10) / 5);
         if (random.chance(0.04))
         {
-            return make(number, Fault.Kind.CRASH_ALL, options, random, 0, downNs);
+            add(Fault.Kind.CRASH_ALL, random, 0, downNs);
         }
-        return random.chance(options.crashInside()) ?
-            make(number, Fault.Kind.CRASH_INSIDE, options, random, random.between(1, 40), downNs) :
-            make(number, Fault.Kind.CRASH, options, random, 0, downNs);
+        else if (random.chance(options.crashInside()))
+        {
+            add(Fault.Kind.CRASH_INSIDE, random, random.between(1, 40), downNs);
+        }
+        else
+        {
+            add(Fault.Kind.CRASH, random, 0, downNs);
+        }
     }
 
-    private static Fault linkChange(final int number, final SimOptions options, final SimRandom random)
+    private void addLinkChange(final SimRandom random)
     {
-        final int other = random.between(0, options.memberCount() - 1);
+        final int other = anyMember(random);
         final double dice = random.between(0.0, 1.0);
         if (dice < 0.2)
         {
-            return make(number, Fault.Kind.SHAPE, options, random, random.between(0, SHAPES - 1), 0);
+            add(Fault.Kind.SHAPE, random, random.between(0, SHAPES - 1), 0);
         }
-        if (dice < 0.35)
+        else if (dice < 0.5)
         {
-            return make(number, Fault.Kind.CUT_ONE_WAY, options, random, other, 0);
+            add(dice < 0.35 ? Fault.Kind.CUT_ONE_WAY : Fault.Kind.CUT, random, other, 0);
         }
-        if (dice < 0.5)
+        else if (dice < 0.55)
         {
-            return make(number, Fault.Kind.CUT, options, random, other, 0);
+            add(Fault.Kind.FLAP, random, other, options.timing().heartbeatIntervalNs());
         }
-        if (dice < 0.55)
+        else if (dice < 0.75)
         {
-            return make(number, Fault.Kind.FLAP, options, random, other, options.timing().heartbeatIntervalNs());
+            add(Fault.Kind.HEAL, random, other, 0);
         }
-        return dice < 0.75 ?
-            make(number, Fault.Kind.HEAL, options, random, other, 0) :
-            make(number, Fault.Kind.HEAL_ALL, options, random, 0, 0);
+        else
+        {
+            add(Fault.Kind.HEAL_ALL, random, 0, 0);
+        }
     }
 
-    private static Fault other(final int number, final SimOptions options, final SimRandom random)
+    private void addOther(final SimRandom random)
     {
-        final long timeoutNs = options.timing().leaderTimeoutNs();
-        final int member = random.between(0, options.memberCount() - 1);
-        return switch (random.between(0, 7))
+        final int member = anyMember(random);
+        switch (random.between(0, 7))
         {
-            case 0 -> make(number, Fault.Kind.PAUSE, options, random, 0, random.exponential(2 * timeoutNs));
-            case 1 -> make(number, Fault.Kind.CLOCK_STEP, options, random, 0,
-                random.between(-timeoutNs * 10, timeoutNs * 10));
-            case 2 -> make(number, Fault.Kind.SLOW_DISK, options, random, 0, random.exponential(timeoutNs));
-            case 3 -> make(number, Fault.Kind.FAILING_DISK, options, random, 0, random.exponential(timeoutNs));
-            case 4 -> make(number, Fault.Kind.FULL_DISK, options, random, 0, random.exponential(2 * timeoutNs));
-            case 5 -> make(number, Fault.Kind.HAND_OVER, options, random, member, 0);
-            case 6 -> make(number, Fault.Kind.CAMPAIGN, options, random, 0, 0);
-            default -> make(number, Fault.Kind.EXPIRE, options, random, random.between(0, 1000), 0);
-        };
+            case 0 -> add(Fault.Kind.PAUSE, random, 0, random.exponential(2 * timeoutNs));
+            case 1 -> add(Fault.Kind.CLOCK_STEP, random, 0, random.between(-timeoutNs * 10, timeoutNs * 10));
+            case 2 -> add(Fault.Kind.SLOW_DISK, random, 0, random.exponential(timeoutNs));
+            case 3 -> add(Fault.Kind.FAILING_DISK, random, 0, random.exponential(timeoutNs));
+            case 4 -> add(Fault.Kind.FULL_DISK, random, 0, random.exponential(2 * timeoutNs));
+            case 5 -> add(Fault.Kind.HAND_OVER, random, member, 0);
+            case 6 -> add(Fault.Kind.CAMPAIGN, random, 0, 0);
+            default -> add(Fault.Kind.EXPIRE, random, random.between(0, 1000), 0);
+        }
     }
 
-    private static Fault make(
-        final int number,
-        final Fault.Kind kind,
-        final SimOptions options,
-        final SimRandom random,
-        final int other,
-        final long amount)
+    /** Adds a fault of a random member at a random time. */
+    private void add(final Fault.Kind kind, final SimRandom random, final int other, final long amount)
     {
-        final long timeNs = random.between(0L, options.safetyNs());
-        return new Fault(number, timeNs, kind, random.between(0, options.memberCount() - 1), other, amount);
+        plan.add(new Fault(
+            plan.size(), random.between(0L, options.safetyNs()), kind, anyMember(random), other, amount));
+    }
+
+    private int anyMember(final SimRandom random)
+    {
+        return random.between(0, options.memberCount() - 1);
+    }
+
+    private static void repeat(final int count, final Runnable action)
+    {
+        IntStream.range(0, count).forEach(i -> action.run());
     }
 }

@@ -20,10 +20,11 @@ record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) im
     {
         if (repeats && chance(0.1))
         {
-            client.sendAfter(whole.random.exponential(WholeNodes.SECOND_NS), new LogClient.Call(command, null));
+            final long delayNs = whole.random.exponential(WholeNodes.SECOND_NS);
+            client.sendAfter(delayNs, command, null, (sequence, reply, failure) -> {});
         }
         final boolean isLost = chance(0.05);
-        return send(new LogClient.Call(command, null)).thenApply(reply ->
+        return send(command, null).thenApply(reply ->
         {
             if (isLost)
             {
@@ -36,13 +37,25 @@ record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) im
     @Override
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
     {
-        return send(new LogClient.Call(query, consistency));
+        return send(query, consistency);
     }
 
-    private CompletableFuture<byte[]> send(final LogClient.Call call)
+    private CompletableFuture<byte[]> send(final byte[] bytes, final Consistency consistency)
     {
-        client.sendAfter(chance(0.02) ? whole.random.exponential(WholeNodes.SECOND_NS) : 0, call);
-        return call.result;
+        final CompletableFuture<byte[]> result = new CompletableFuture<>();
+        final long delayNs = chance(0.02) ? whole.random.exponential(WholeNodes.SECOND_NS) : 0;
+        client.sendAfter(delayNs, bytes, consistency, (sequence, reply, failure) ->
+        {
+            if (failure == null)
+            {
+                result.complete(reply);
+            }
+            else
+            {
+                result.completeExceptionally(failure);
+            }
+        });
+        return result;
     }
 
     private boolean chance(final double probability)

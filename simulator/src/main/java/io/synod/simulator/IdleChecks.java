@@ -48,15 +48,16 @@ final class IdleChecks
     /** Checks that live clients keep their sessions, although their logs sleep between keep-alives. */
     void keepSessions()
     {
-        nodes.pass(SimRun.LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
-        final long lost = sum(log -> log.clients.sessionsLost());
-        nodes.pass(2 * slowest(options.clients().sessionTimeoutNs()));
-        Violation.check(sum(log -> log.clients.sessionsLost()) == lost, "V5", "a session ended in a log that sleeps");
+        nodes.events.runFor(SimRun.LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
+        final long lost = sum(nodes.logs, log -> log.clients.sessionsLost());
+        nodes.events.runFor(2 * slowest(options.clients().sessionTimeoutNs()));
+        Violation.check(sum(nodes.logs, log -> log.clients.sessionsLost()) == lost, "V5",
+            "a session ended in a log that sleeps");
     }
 
     void awaitNotice(final int dead)
     {
-        nodes.pass(3 * timeoutNs / 2 + 2 * slowest(options.timing().heartbeatIntervalNs()));
+        nodes.events.runFor(3 * timeoutNs / 2 + 2 * slowest(options.timing().heartbeatIntervalNs()));
         for (final SimCluster log : nodes.logs)
         {
             final boolean isHeard =
@@ -93,10 +94,10 @@ final class IdleChecks
     void keepLeaders(final Runnable disturbance)
     {
         final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();
-        final long before = logs.stream().mapToLong(log -> log.trace.elections()).sum();
+        final long before = sum(logs, log -> log.trace.elections());
         disturbance.run();
-        nodes.pass(6 * timeoutNs);
-        final long elections = logs.stream().mapToLong(log -> log.trace.elections()).sum() - before;
+        nodes.events.runFor(6 * timeoutNs);
+        final long elections = sum(logs, log -> log.trace.elections()) - before;
         Violation.check(elections == 0, "V12", "elections though no leader has failed", elections);
     }
 
@@ -109,7 +110,7 @@ final class IdleChecks
         long stepNs = nodes.events.nowNs();
         while (nodes.events.nowNs() - stepNs < quietNs)
         {
-            nodes.pass(timeoutNs / 2);
+            nodes.events.runFor(timeoutNs / 2);
             for (int i = 0; i < steps.length; i++)
             {
                 final SimCluster log = nodes.logs.get(i);
@@ -129,9 +130,9 @@ final class IdleChecks
     void keepSleeping(final long durationNs)
     {
         final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();
-        final long before = logs.stream().mapToLong(IdleChecks::stepsOf).sum();
-        nodes.pass(durationNs);
-        Violation.check(logs.stream().mapToLong(IdleChecks::stepsOf).sum() == before, "E4",
+        final long before = sum(logs, IdleChecks::stepsOf);
+        nodes.events.runFor(durationNs);
+        Violation.check(sum(logs, IdleChecks::stepsOf) == before, "E4",
             "a log wakes up although nothing expires");
     }
 
@@ -182,14 +183,14 @@ final class IdleChecks
         final long limitNs = nodes.events.nowNs() + timeouts * timeoutNs;
         while (!isDone.getAsBoolean() && nodes.events.nowNs() < limitNs)
         {
-            nodes.pass(options.timing().heartbeatIntervalNs());
+            nodes.events.runFor(options.timing().heartbeatIntervalNs());
         }
         return isDone.getAsBoolean();
     }
 
-    private long sum(final ToLongFunction<SimCluster> count)
+    private static long sum(final List<SimCluster> logs, final ToLongFunction<SimCluster> count)
     {
-        return nodes.logs.stream().mapToLong(count).sum();
+        return logs.stream().mapToLong(count).sum();
     }
 
     private void check(final boolean holds, final String rule, final String what, final SimCluster log)

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongToIntFunction;
 
 import io.synod.Consistency;
 import io.synod.SynodException;
@@ -32,17 +30,15 @@ public final class LogClient
         void after(long delayNs, Runnable action);
     }
 
-    /** A command or a query, and the receiver of its outcome. */
-    public interface Request
+    /** Receives the outcome of a request. Either {@code reply} or {@code failure} is null. */
+    public interface Receiver
     {
-        byte[] bytes();
+        void onOutcome(long sequence, byte[] reply, RuntimeException failure);
+    }
 
-        /** Returns null for a command. */
-        Consistency consistency();
-
-        void onReply(long sequence, byte[] reply);
-
-        void onFailure(RuntimeException failure);
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record Request(byte[] bytes, Consistency consistency, Receiver receiver)
+    {
     }
 
     private final WholeNodes whole;
@@ -55,7 +51,7 @@ public final class LogClient
     /** Both are null while there is no connection. */
     private NodeLinks links;
     private SimSession session;
-    private boolean isTimed;
+    private boolean isPollScheduled;
     private long usedNs;
     private int lastNumber;
 
@@ -68,23 +64,27 @@ public final class LogClient
         this.owner = owner;
     }
 
-    /** Sends a request after a delay. Commands are sent in the order in which their delays end. */
-    public void sendAfter(final long delayNs, final Request request)
+    /**
+     * Sends a query after a delay, or a command if {@code consistency} is null. Commands are sent in the order in which
+     * their delays end.
+     */
+    public void sendAfter(
+        final long delayNs, final byte[] bytes, final Consistency consistency, final Receiver receiver)
     {
         owner.after(delayNs, () ->
         {
-            waiting.put(++lastNumber, request);
+            waiting.put(++lastNumber, new Request(bytes, consistency, receiver));
             unsent.add(lastNumber);
             poll();
         });
     }
 
     /** Stops this client without notifying the members. */
-    public void vanish()
+    public void crash()
     {
         if (links != null)
         {
-            links.all.vanish();
+            links.all.crash();
         }
         links = null;
         session = null;
@@ -105,18 +105,18 @@ public final class LogClient
         else if (links != null && nowNs - usedNs >= IDLE_NS)
         {
             session.close();
-            vanish();
+            crash();
         }
         else if (links != null || !waiting.isEmpty() && whole.log(logId) != null)
         {
             exchange(nowNs);
         }
-        if (!isTimed && (links != null || !waiting.isEmpty()))
+        if (!isPollScheduled && (links != null || !waiting.isEmpty()))
         {
-            isTimed = true;
+            isPollScheduled = true;
             owner.after(POLL_NS, () ->
             {
-                isTimed = false;
+                isPollScheduled = false;
                 poll();
             });
         }
@@ -131,7 +131,7 @@ public final class LogClient
         }
         links.followNetwork();
         session.poll(nowNs);
-        boolean hasRoom = true;
+        boolean hasCapacity = true;
         for (final Integer number : List.copyOf(unsent))
         {
             final Request request = waiting.get(number);
@@ -142,12 +142,12 @@ public final class LogClient
             }
             else
             {
-                hasRoom = hasRoom && session.submit(number, request.bytes()) && unsent.remove(number);
+                hasCapacity = hasCapacity && session.submit(number, request.bytes()) && unsent.remove(number);
             }
         }
         // Sends the queries that were just asked.
-        session.work();
-        session.flush();
+        session.core.work();
+        session.core.flush();
     }
 
     private void abandon(final RuntimeException failure)
@@ -155,73 +155,23 @@ public final class LogClient
         final List<Request> lost = List.copyOf(waiting.values());
         waiting.clear();
         unsent.clear();
-        vanish();
-        lost.forEach(request -> request.onFailure(failure));
+        crash();
+        lost.forEach(request -> request.receiver.onOutcome(0, null, failure));
     }
 
-    static final class Call implements Request
-    {
-        final CompletableFuture<byte[]> result = new CompletableFuture<>();
-        long sequence;
-        private final byte[] bytes;
-        private final Consistency consistency;
-
-        Call(final byte[] bytes, final Consistency consistency)
-        {
-            this.bytes = bytes;
-            this.consistency = consistency;
-        }
-
-        @Override
-        public byte[] bytes()
-        {
-            return bytes;
-        }
-
-        @Override
-        public Consistency consistency()
-        {
-            return consistency;
-        }
-
-        @Override
-        public void onReply(final long itsSequence, final byte[] reply)
-        {
-            sequence = itsSequence;
-            result.complete(reply);
-        }
-
-        @Override
-        public void onFailure(final RuntimeException failure)
-        {
-            result.completeExceptionally(failure);
-        }
-    }
-
+    /** Ignores new sessions, in which requests continue, and acknowledgements, which a reply follows. */
     private final class Outcomes implements ClientListener
     {
         @Override
-        public void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
-        {
-            // Requests continue in the new session.
-        }
-
-        @Override
-        public void onAcknowledged(final int client, final int number, final long sequence)
-        {
-            // The reply follows.
-        }
-
-        @Override
         public void onAnswer(final int client, final int number, final long sequence, final byte[] answer)
         {
-            waiting.remove(number).onReply(sequence, answer);
+            waiting.remove(number).receiver.onOutcome(sequence, answer, null);
         }
 
         @Override
         public void onNoAnswer(final int client, final int number, final RuntimeException reason)
         {
-            waiting.remove(number).onFailure(reason);
+            waiting.remove(number).receiver.onOutcome(0, null, reason);
         }
     }
 }

@@ -8,8 +8,6 @@ import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
-import io.synod.transport.client.CommandsAdapter;
-import io.synod.transport.client.ReplyAdapter;
 
 /** A subscription to a log of {@link WholeNodes}: the production subscriber core on simulated links. */
 @Internal
@@ -19,8 +17,6 @@ public final class LogSubscription implements Subscription
     private final int logId;
     private final NodeLinks links;
     private final SubscriberCore core;
-    private final ReplyAdapter replies;
-    private final CommandsAdapter commands;
     private boolean isClosed;
 
     /** {@code nodeId} is the node whose link failures the subscriber shares, or {@link WholeNodes#OUTSIDE}. */
@@ -42,8 +38,8 @@ public final class LogSubscription implements Subscription
                 handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             },
             whole.random.between(0, whole.machines.size() - 1));
-        replies = links.all.answersTo(core);
-        commands = links.all.commandsTo(core);
+        links.all.deliverRepliesTo(core);
+        links.all.deliverCommandsTo(core);
     }
 
     @Override
@@ -64,8 +60,8 @@ public final class LogSubscription implements Subscription
         final long before = core.nextSequence();
         links.followNetwork();
         core.onTime(whole.events.nowNs(), limit);
-        links.all.pollReplies(replies);
-        links.all.pollCommands(commands);
+        links.all.pollReplies();
+        links.all.pollCommands();
         core.work();
         return (int)(core.nextSequence() - before);
     }
@@ -96,7 +92,7 @@ public final class LogSubscription implements Subscription
             isClosed = true;
             core.pause();
             core.members().disconnect();
-            links.all.vanish();
+            links.all.crash();
         }
     }
 }

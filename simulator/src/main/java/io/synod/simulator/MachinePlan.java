@@ -129,10 +129,10 @@ public record MachinePlan(
         for (int number = before + 1; number <= before + count; number++)
         {
             final long timeNs = random.between(0, options.safetyNs());
-            final long whileNs = random.exponential(random.pick(1, 4, 16) * options.timing().leaderTimeoutNs() / 2);
+            final long durationNs = random.exponential(random.pick(1, 4, 16) * options.timing().leaderTimeoutNs() / 2);
             final Fault.Kind kind = random.chance(0.7) ? Fault.Kind.CLIENT_PAUSE : Fault.Kind.CLIENT_VANISH;
             faults.add(new Fault(number, timeNs, kind, random.between(0, settings.members() - 1),
-                random.between(0, Integer.MAX_VALUE - 1), whileNs));
+                random.between(0, Integer.MAX_VALUE - 1), durationNs));
         }
     }
 
@@ -160,15 +160,15 @@ public record MachinePlan(
         {
             final long timeNs = random.between(timeoutNs, options.safetyNs());
             final int next = random.between(0, settings.members() - 1);
-            final long whileNs = random.between(timeoutNs / 8, timeoutNs);
+            final long durationNs = random.between(timeoutNs / 8, timeoutNs);
             faults.add(new Fault(number, timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
             faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, next, 0, 0));
-            faults.add(new Fault(number, timeNs + whileNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
+            faults.add(new Fault(number, timeNs + durationNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
             // Otherwise querying clients would find the new leader as soon as writing clients do.
             for (int asker = 0; asker < queries.size(); asker++)
             {
                 faults.add(
-                    new Fault(number, timeNs, Fault.Kind.CLIENT_CUT, next, commands.size() + asker, 2 * whileNs));
+                    new Fault(number, timeNs, Fault.Kind.CLIENT_CUT, next, commands.size() + asker, 2 * durationNs));
             }
         }
     }
@@ -191,26 +191,26 @@ public record MachinePlan(
         final int member = random.between(0, settings.members() - 1);
         final int other = (member + random.between(1, Math.max(1, settings.members() - 1))) % settings.members();
         final int any = random.between(0, Integer.MAX_VALUE - 1);
-        final long whileNs = random.exponential(2 * options.timing().leaderTimeoutNs());
+        final long durationNs = random.exponential(2 * options.timing().leaderTimeoutNs());
         final int dice = random.between(0, 99);
         if (dice < 30)
         {
-            faults.add(new Fault(number, timeNs, Fault.Kind.CRASH, member, 0, whileNs));
+            faults.add(new Fault(number, timeNs, Fault.Kind.CRASH, member, 0, durationNs));
         }
         else if (dice < 36)
         {
-            faults.add(new Fault(number, timeNs, Fault.Kind.CRASH_INSIDE, member, random.between(1, 40), whileNs));
+            faults.add(new Fault(number, timeNs, Fault.Kind.CRASH_INSIDE, member, random.between(1, 40), durationNs));
         }
         else if (dice < 44)
         {
-            faults.add(new Fault(number, timeNs, Fault.Kind.CRASH_ALL, member, 0, whileNs));
+            faults.add(new Fault(number, timeNs, Fault.Kind.CRASH_ALL, member, 0, durationNs));
         }
         else if (dice < 65)
         {
             // Isolate the member, or cut its link to one peer.
             faults.add(dice < 57 ? new Fault(number, timeNs, Fault.Kind.SHAPE, member, Shapes.ISOLATE, 0) :
                 new Fault(number, timeNs, Fault.Kind.CUT, member, other, 0));
-            faults.add(new Fault(number, timeNs + whileNs, Fault.Kind.HEAL_ALL, member, 0, 0));
+            faults.add(new Fault(number, timeNs + durationNs, Fault.Kind.HEAL_ALL, member, 0, 0));
         }
         else
         {
@@ -218,7 +218,7 @@ public record MachinePlan(
                 dice < 80 ? Fault.Kind.CLOCK_STEP : dice < 83 ? Fault.Kind.EXPIRE : dice < 89 ? Fault.Kind.CLIENT_CUT :
                 dice < 93 ? Fault.Kind.CLIENT_LOSS : dice < 97 ? Fault.Kind.CLIENT_PAUSE : Fault.Kind.CLIENT_VANISH;
             // Programs hold leases for seconds, so a smaller clock jump would not affect them.
-            final long amountNs = kind == Fault.Kind.CLOCK_STEP && programs > 0 ? STEP_FACTOR * whileNs : whileNs;
+            final long amountNs = kind == Fault.Kind.CLOCK_STEP && programs > 0 ? STEP_FACTOR * durationNs : durationNs;
             faults.add(new Fault(number, timeNs, kind, member, kind == Fault.Kind.HAND_OVER ? other : any, amountNs));
         }
     }

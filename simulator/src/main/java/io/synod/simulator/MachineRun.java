@@ -32,7 +32,6 @@ public final class MachineRun
         this.application = application;
         options = plan.options();
         cluster = new SimCluster(options, application, null);
-        application.restores(cluster.restores::phase);
         final FaultInjector injector = new FaultInjector(cluster);
         for (final Fault fault : plan.faults())
         {
@@ -47,7 +46,7 @@ public final class MachineRun
         }
         plan.commands().forEach(
             commands -> users.add(new SimSubmitter(users.size() + 1, cluster.clients, application, commands)));
-        plan.queries().forEach(queries -> users.add(new SimAsker(users.size() + 1, cluster.clients, application,
+        plan.queries().forEach(queries -> users.add(new SimQuerier(users.size() + 1, cluster.clients, application,
             queries, plan.settings().hasAnyConsistency())));
         for (int i = 1; i <= plan.programs(); i++)
         {

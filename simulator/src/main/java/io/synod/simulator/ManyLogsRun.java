@@ -25,7 +25,7 @@ public final class ManyLogsRun
     private final SimNodes nodes;
     private final SimRandom random;
     private final IdleChecks checks;
-    private final long everybody;
+    private final long allMembers;
 
     /** Null if the retention is not altered in this run. */
     private final RetentionSteps retention;
@@ -38,7 +38,7 @@ public final class ManyLogsRun
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
         nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
-        everybody = options.membership().members();
+        allMembers = options.membership().members();
         final List<ClientOptions> clients =
             List.of(options.clients(), options.clients().oneAppender(), options.clients().none());
         // With fewer faults, logs sleep between them, and a later fault is less likely to hide a bug.
@@ -78,16 +78,13 @@ public final class ManyLogsRun
 
     public static SimReport run(final long seed)
     {
-        return run(seed, null);
+        return run(seed, false, null);
     }
 
-    /** Runs a seed. {@code lines} receives the trace, unless it is null. */
-    static SimReport run(final long seed, final Consumer<String> lines)
-    {
-        return run(seed, false, lines);
-    }
-
-    /** As {@link #run(long, Consumer)}; with {@code isAltering}, an operator changes the retention of the logs. */
+    /**
+     * Runs a seed. With {@code isAltering}, an operator changes the retention of the logs. {@code lines} receives the
+     * trace, unless it is null.
+     */
     static SimReport run(final long seed, final boolean isAltering, final Consumer<String> lines)
     {
         final ManyLogsRun run = new ManyLogsRun(seed, isAltering, lines);
@@ -131,50 +128,50 @@ public final class ManyLogsRun
 
     private void runPhases()
     {
-        nodes.pass(options.safetyNs());
-        nodes.network.calm(everybody);
+        nodes.events.runFor(options.safetyNs());
+        nodes.network.calm(allMembers);
         nodes.all.forEach(SimNode::mend);
         for (final SimCluster log : nodes.logs)
         {
-            log.network.calm(everybody);
+            log.network.calm(allMembers);
             log.members.forEach(SimMember::mend);
             log.clients.finish();
         }
         final long healedNs = nodes.events.nowNs();
-        nodes.logs.forEach(log -> new SimRun(log).awaitLeader(everybody, healedNs));
-        nodes.logs.forEach(log -> new SimRun(log).converge(everybody, healedNs));
+        nodes.logs.forEach(log -> new SimRun(log).awaitLeader(allMembers, healedNs));
+        nodes.logs.forEach(log -> new SimRun(log).converge(allMembers, healedNs));
         nodes.logs.forEach(log -> log.clients.checkEnd());
         checks.keepSessions();
         nodes.logs.forEach(log -> log.clients.leave());
         if (retention != null)
         {
-            retention.emptyIdleLogs(checks, everybody);
+            retention.emptyIdleLogs(checks, allMembers);
         }
-        checks.awaitSleep(everybody);
+        checks.awaitSleep(allMembers);
         for (int i = 0; i < ROUNDS; i++)
         {
-            final SimCluster log = nodes.logs.get(random.between(0, nodes.logs.size() - 1));
+            final SimCluster log = random.pick(nodes.logs);
             if (log.leader().isEmpty())
             {
                 // A log that cannot sleep may be in the middle of a handover.
-                checks.awaitLeader(log, everybody);
+                checks.awaitLeader(log, allMembers);
             }
             final SimMember leader = log.leader().orElseThrow();
-            strike(log, random.chance(0.7) ? leader : log.member(random.between(0, options.memberCount() - 1)));
-            checks.awaitLeaders(everybody);
+            injectFault(log, random.chance(0.7) ? leader : log.member(random.between(0, options.memberCount() - 1)));
+            checks.awaitLeaders(allMembers);
             if (random.chance(0.3))
             {
                 // The leader restarts its streams, and no later entry is acknowledged.
                 log.operator.renew();
             }
-            checks.awaitSleep(everybody);
+            checks.awaitSleep(allMembers);
         }
     }
 
-    private void strike(final SimCluster log, final SimMember member)
+    private void injectFault(final SimCluster log, final SimMember member)
     {
         final SimNode node = nodes.all.get(member.memberId);
-        final long others = MemberSet.without(everybody, member.memberId);
+        final long others = MemberSet.without(allMembers, member.memberId);
         switch (random.between(0, 5))
         {
             case 0, 1 ->

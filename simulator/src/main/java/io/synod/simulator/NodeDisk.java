@@ -47,7 +47,7 @@ final class NodeDisk extends SimPart
         try
         {
             file = WriteAhead.open(storage, ringLength, random.between(1L, 1L << 60), journals.keySet(),
-                logId -> journals.get(logId).storage());
+                logId -> journals.get(logId).storage);
             return true;
         }
         catch (final CrashNow died)
@@ -84,10 +84,10 @@ final class NodeDisk extends SimPart
 
     private void syncAfter(final long delayNs)
     {
-        final long mine = ++syncs;
+        final long syncId = ++syncs;
         events.after(delayNs, () ->
         {
-            if (mine == syncs)
+            if (syncId == syncs)
             {
                 syncAll();
             }

@@ -36,11 +36,11 @@ public final class NodeFaults
         }
         else if (kind == 6)
         {
-            running.get(random.between(0, running.size() - 1)).crashInside(random.between(1, 37));
+            random.pick(running).crashPoint.arm(random.between(1, 37));
         }
         else
         {
-            running.get(random.between(0, running.size() - 1)).disk.fail();
+            random.pick(running).disk.fail();
         }
     }
 
@@ -82,11 +82,7 @@ public final class NodeFaults
             network.set(nodeId, peer.memberId, (directions & 1) == 0);
             network.set(peer.memberId, nodeId, (directions & 2) == 0);
         }
-        whole.events.after(durationNs, () -> nodes.forEach(peer ->
-        {
-            network.set(nodeId, peer.memberId, true);
-            network.set(peer.memberId, nodeId, true);
-        }));
+        whole.events.after(durationNs, () -> nodes.forEach(peer -> network.setBothWays(nodeId, peer.memberId, true)));
     }
 
     /** Makes a log's leader hand over to the replica on a node. */

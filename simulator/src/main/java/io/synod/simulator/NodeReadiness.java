@@ -44,8 +44,8 @@ final class NodeReadiness
             MemberSet.contains(node.nodes().membership().voters(), node.id) && hasCaughtUp(WholeNodes.MAIN_LOG);
         final boolean isCurrent =
             hasMainLog && hasCaughtUp(Catalog.ID) && catalog.entry(Catalog.ID).actual().epoch() > 0;
-        final String lack = check.look(catalog, isCurrent, hasLeader(Catalog.ID), nowNs).unreadiness();
-        return hasMainLog ? lack : "the main log has not caught up";
+        final String pending = check.look(catalog, isCurrent, hasLeader(Catalog.ID), nowNs).unreadiness();
+        return hasMainLog ? pending : "the main log has not caught up";
     }
 
     private boolean hasLeader(final int logId)

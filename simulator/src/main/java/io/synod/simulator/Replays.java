@@ -5,10 +5,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 import io.synod.annotation.Internal;
 import io.synod.testkit.JavaProcess;
@@ -41,30 +39,18 @@ public final class Replays
         {
             return List.of();
         }
-        final Map<Long, Long> again = new TreeMap<>();
-        try
+        final ProcessBuilder command = JavaProcess.command(List.of("-Xint"),
+            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+            Replays.class.getName(), digests.keySet().stream().map(String::valueOf).toArray(String[]::new));
+        command.redirectError(ProcessBuilder.Redirect.INHERIT);
+        try (BufferedReader output = command.start().inputReader(StandardCharsets.UTF_8))
         {
-            final Process process = command(digests.keySet())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-            try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8))
-            {
-                lines.lines().forEach(line -> again.put(
-                    Long.parseLong(line.substring(0, line.indexOf(' '))),
-                    Long.parseLong(line.substring(line.indexOf(' ') + 1))));
-            }
+            final List<String> lines = output.lines().toList();
+            return digests.keySet().stream().filter(seed -> !lines.contains(seed + " " + digests.get(seed))).toList();
         }
         catch (final IOException failed)
         {
             throw new UncheckedIOException("the second process could not be run", failed);
         }
-        return digests.keySet().stream().filter(seed -> !digests.get(seed).equals(again.get(seed))).toList();
-    }
-
-    private static ProcessBuilder command(final Collection<Long> seeds)
-    {
-        return JavaProcess.command(List.of("-Xint"),
-            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-            Replays.class.getName(), seeds.stream().map(String::valueOf).toArray(String[]::new));
     }
 }

@@ -20,8 +20,8 @@ import io.synod.simulator.check.Violation;
 public final class RestartsRun
 {
     private static final long SECOND_NS = WholeNodes.SECOND_NS;
-    private static final long LOOK_NS = SECOND_NS / 100;
-    private static final long PATIENCE_NS = 120 * SECOND_NS;
+    private static final long PROBE_INTERVAL_NS = SECOND_NS / 100;
+    private static final long READINESS_TIMEOUT_NS = 120 * SECOND_NS;
 
     private final WholeNodes whole;
     private final SimRandom random;
@@ -53,8 +53,8 @@ public final class RestartsRun
     {
         final List<AlteringUser> users = IntStream.range(0, random.between(2, 6))
             .mapToObj(i -> new AlteringUser(whole, random, "log-" + i)).toList();
-        whole.pass(2 * SECOND_NS);
-        whole.settle(() -> users.stream().map(AlteringUser::lack).filter(Objects::nonNull).findFirst().orElse(null));
+        whole.events.runFor(2 * SECOND_NS);
+        whole.settle(() -> users.stream().map(AlteringUser::pending).filter(Objects::nonNull).findFirst().orElse(null));
         for (int round = random.between(3, 8); round > 0; round--)
         {
             awaitReadiness();
@@ -62,7 +62,7 @@ public final class RestartsRun
             {
                 final CompletableFuture<?> unused = user.append();
             }
-            evict(nodes.get(random.between(0, nodes.size() - 1)));
+            evict(random.pick(nodes));
         }
         awaitReadiness();
         final List<CompletableFuture<?>> appends =
@@ -81,21 +81,21 @@ public final class RestartsRun
             default -> whole.operator.replace(node);
         }
         // A slow agent, on this node or on a leader, stretches the time in which replicas are missing.
-        nodes.get(random.between(0, nodes.size() - 1)).stall(true, random.exponential(SECOND_NS / 2));
+        random.pick(nodes).stall(true, random.exponential(SECOND_NS / 2));
     }
 
     /** Waits until all nodes are ready (R2), then checks R1. Calls every probe each time, because probes have state. */
     private void awaitReadiness()
     {
-        final long limitNs = whole.events.nowNs() + PATIENCE_NS;
-        List<String> lacks;
+        final long limitNs = whole.events.nowNs() + READINESS_TIMEOUT_NS;
+        List<String> reasons;
         do
         {
-            whole.pass(LOOK_NS);
-            lacks = nodes.stream().map(CatalogNode::unreadiness).toList();
-            Violation.check(whole.events.nowNs() < limitNs, "R2", "the nodes do not become ready: " + lacks);
+            whole.events.runFor(PROBE_INTERVAL_NS);
+            reasons = nodes.stream().map(CatalogNode::unreadiness).toList();
+            Violation.check(whole.events.nowNs() < limitNs, "R2", "the nodes do not become ready: " + reasons);
         }
-        while (!lacks.stream().allMatch(String::isEmpty));
+        while (!reasons.stream().allMatch(String::isEmpty));
         whole.checker.entries.keySet().forEach(this::checkSurvivesEachNode);
     }
 

@@ -49,49 +49,49 @@ final class RetentionSteps
             case 2 -> new Limits(segmentLength / 2, SECOND_NS / 10, ALL);
             default -> new Limits(ALL, random.between(0L, SECOND_NS), ALL);
         };
-        follow();
+        propagateLimits();
     }
 
     /** As the catalog's agents do, brings each running replica up to date. */
-    private void follow()
+    private void propagateLimits()
     {
         nodes.logs.forEach(log -> log.members.stream()
             .filter(member -> member.isAlive() && !limits.equals(member.snapshots.altered()))
             .forEach(member -> member.input(() -> member.snapshots.alter(limits))));
-        nodes.events.after(SECOND_NS / 10, this::follow);
+        nodes.events.after(SECOND_NS / 10, this::propagateLimits);
     }
 
     /** Lowers the retention of logs without clients and faults step by step, until they are empty. */
-    void emptyIdleLogs(final IdleChecks checks, final long everybody)
+    void emptyIdleLogs(final IdleChecks checks, final long allMembers)
     {
-        rest(checks, everybody);
+        rest(checks, allMembers);
         if (random.chance(0.5))
         {
             limits = new Limits(0, ALL, ALL);
-            rest(checks, everybody);
+            rest(checks, allMembers);
         }
         limits = new Limits(ALL, SECOND_NS, ALL);
         if (random.chance(0.5))
         {
-            nodes.pass(random.between(0L, SECOND_NS));
-            final SimNode node = nodes.all.get(random.between(0, nodes.all.size() - 1));
+            nodes.events.runFor(random.between(0L, SECOND_NS));
+            final SimNode node = random.pick(nodes.all);
             node.crash(SECOND_NS);
         }
-        rest(checks, everybody);
+        rest(checks, allMembers);
     }
 
-    private void rest(final IdleChecks checks, final long everybody)
+    private void rest(final IdleChecks checks, final long allMembers)
     {
-        nodes.pass(DELETION_NS);
+        nodes.events.runFor(DELETION_NS);
         nodes.logs.forEach(log -> log.members.stream().filter(SimMember::isAlive).forEach(this::checkDeleted));
-        checks.awaitSleep(everybody);
+        checks.awaitSleep(allMembers);
         checks.keepSleeping(DELETION_NS / 4);
     }
 
     private void checkDeleted(final SimMember member)
     {
         final Replica replica = member.replica();
-        final MappedJournal journal = member.snapshots.journal().mapped();
+        final MappedJournal journal = member.snapshots.journal().mapped;
         final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
         // A file can be removed only once the slots that were undecided at the start of the next file are decided.
         final boolean isOverCap = journal.tailPosition() - journal.firstPosition() > limits.maxBytes() &&
@@ -111,7 +111,7 @@ final class RetentionSteps
                 !journal.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
             Violation.check(unneeded < replica.decidedThrough() || hasUndecided || !journal.hasDroppedRecords(), "E3",
                 "a file with expired commands is still in use", member.memberId);
-            final long files = member.disk.storage().namesEnding(".segment").stream()
+            final long files = member.disk.storage.namesEnding(".segment").stream()
                 .filter(name -> Long.parseLong(name.substring(0, name.indexOf('.')), 16) < journal.firstPositionKept())
                 .count();
             Violation.check(files == 0, "E3", "truncated files are still on the disk", member.memberId, files);
@@ -127,7 +127,7 @@ final class RetentionSteps
     /** The first slot with a command that the limits still require a member to keep. */
     static long firstSlotNeeded(final Limits limits, final Replica replica, final SimJournal simulated)
     {
-        final MappedJournal journal = simulated.mapped();
+        final MappedJournal journal = simulated.mapped;
         final long cappedBefore = journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
         final long keptFrom = limits.bytes() == ALL ? Long.MAX_VALUE : journal.positionKeeping(limits.bytes());
         final Entry entry = new Entry();

@@ -61,7 +61,7 @@ public enum Scenario
             case MEASURED -> SimRun.run(
                 measuredOptions(seed), number -> true, lines, cluster -> cluster.network.measure());
             case WIDE_AREA -> WideAreaRun.run(seed, lines);
-            case MANY_LOGS -> ManyLogsRun.run(seed, lines);
+            case MANY_LOGS -> ManyLogsRun.run(seed, false, lines);
             case CATALOG -> CatalogRun.run(seed, lines);
             case ZONES -> ZonesRun.run(seed, lines);
             case RESTARTS -> RestartsRun.run(seed, lines);

@@ -16,13 +16,8 @@ import io.synod.annotation.Internal;
 @Internal
 public final class Shrinker
 {
-    private final Predicate<Set<Integer>> stillFails;
-    private int runsLeft;
-
-    private Shrinker(final Predicate<Set<Integer>> stillFails, final int maxRuns)
+    private Shrinker()
     {
-        this.stillFails = stillFails;
-        this.runsLeft = maxRuns;
     }
 
     /**
@@ -47,43 +42,25 @@ public final class Shrinker
     public static List<Integer> shrink(
         final List<Integer> all, final int maxRuns, final Predicate<Set<Integer>> stillFails)
     {
-        return new Shrinker(stillFails, maxRuns).shrink(all);
-    }
-
-    private List<Integer> shrink(final List<Integer> all)
-    {
         List<Integer> kept = all;
         int chunk = Math.max(1, kept.size() / 2);
-        while (runsLeft > 0 && !kept.isEmpty())
+        int from = 0;
+        for (int run = 0; run < maxRuns && from < kept.size(); run++)
         {
-            final List<Integer> smaller = withoutOneChunk(kept, chunk);
-            if (smaller.size() < kept.size())
-            {
-                kept = smaller;
-                chunk = Math.min(chunk, Math.max(1, kept.size() / 2));
-            }
-            else if (chunk == 1)
-            {
-                break;
-            }
-            else
-            {
-                chunk = (chunk + 1) / 2;
-            }
-        }
-        return kept;
-    }
-
-    private List<Integer> withoutOneChunk(final List<Integer> kept, final int chunk)
-    {
-        for (int from = 0; from < kept.size() && runsLeft > 0; from += chunk)
-        {
-            final List<Integer> candidate = new ArrayList<>(kept.subList(0, from));
-            candidate.addAll(kept.subList(Math.min(from + chunk, kept.size()), kept.size()));
-            runsLeft--;
+            final List<Integer> candidate = new ArrayList<>(kept);
+            candidate.subList(from, Math.min(from + chunk, kept.size())).clear();
+            from += chunk;
             if (stillFails.test(new HashSet<>(candidate)))
             {
-                return candidate;
+                kept = candidate;
+                chunk = Math.min(chunk, Math.max(1, kept.size() / 2));
+                from = 0;
+            }
+            else if (from >= kept.size() && chunk > 1)
+            {
+                // No chunk of this size can be left out.
+                chunk = (chunk + 1) / 2;
+                from = 0;
             }
         }
         return kept;

@@ -15,7 +15,6 @@ import io.synod.Appender;
 import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.ReplyAdapter;
 
 /**
  * An appending client: the production client core, polled at intervals, with a few requests in flight. It sometimes
@@ -39,7 +38,6 @@ final class SimClient extends SimPolled implements AckHandler
     private final Deque<Request> requests = new ArrayDeque<>();
     final List<long[]> acknowledged = new ArrayList<>();
     private ClientCore core;
-    private ReplyAdapter answers;
     private long sessionBefore;
     private long sessionsLost;
     private long commands;
@@ -49,12 +47,14 @@ final class SimClient extends SimPolled implements AckHandler
     {
         super(clients, random);
         this.clientId = clientId;
-        appear();
+        start();
         pollEvery(options.clients().pauseNs());
     }
 
-    private void appear()
+    @Override
+    void start()
     {
+        requests.clear();
         links = clients.newLinks(random);
         final int maxLength = options.limits().maxCommandLength();
         final int windowBytes = maxLength > MAX_SHORT_LENGTH ?
@@ -62,28 +62,16 @@ final class SimClient extends SimPolled implements AckHandler
         core = new ClientCore(
             links, clients.times(), Members.NOBODY, WINDOW_REQUESTS, windowBytes, maxLength, random.nextLong());
         core.wantSession();
-        answers = links.answersTo(core);
+        links.deliverRepliesTo(core);
         sessionBefore = 0;
         isClosing = false;
-    }
-
-    /** Crashes the client, abandons its pending requests, and starts a new client. */
-    @Override
-    public void vanish()
-    {
-        if (!isDone)
-        {
-            links.vanish();
-            requests.clear();
-            appear();
-        }
     }
 
     /** Forgets the acknowledgements of commands appended after the backup, because a restore loses these commands. */
     void restore()
     {
         acknowledged.removeIf(done -> done[1] > clients.order.commandCount());
-        vanish();
+        crash();
     }
 
     boolean isIdle()
@@ -100,7 +88,7 @@ final class SimClient extends SimPolled implements AckHandler
     void poll(final long nowNs)
     {
         core.onTime(nowNs, this, SimSession.NO_QUERIES);
-        links.pollReplies(answers);
+        links.pollReplies();
         if (random.chance(0.5))
         {
             core.flush();

@@ -15,13 +15,14 @@ import io.synod.journal.Durability;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.protocol.Entry;
+import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.retention.SnapshotSource;
 import io.synod.server.ClientService;
 import io.synod.server.Feeds;
 import io.synod.server.MemberServices;
 import io.synod.server.ResponseLinks;
-import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.PeerIdentity;
 import io.synod.transport.client.CommandsEncoder;
 import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberStatus;
@@ -35,49 +36,35 @@ import io.synod.transport.client.RequestAdapter;
  */
 final class SimClientService implements ResponseLinks, Feeds
 {
+    private final SimCluster cluster;
     private final int memberId;
     private final SimOptions options;
     private final DeskConfig config;
-    private final Runnable wake;
     private final List<SimLink> links = new ArrayList<>();
-    private final Long2ObjectHashMap<SimLink.Way> ways = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<SimLink.Responses> responsesOf = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<CommandsEncoder> outboxes = new Long2ObjectHashMap<>();
     private Replica replica;
     private ExpiryWatch expiry;
     private ClientService service;
     private FeedTable feeds;
     private Entries entries;
-    private long formation;
     private RequestAdapter requests;
-    private final MachineSource application;
     private final SimRandom random;
     /** The longest reply that is sent whole. In every fourth run, almost all replies are split into parts. */
     private final int maxWholeReply;
-    private final boolean isNamedLog;
     /** Null without a state machine. */
-    private SimHost host;
+    private SimApplier applier;
     /** The bytes in the bodies of all requests that clients have sent to this member. */
     long requestBytes;
 
-    /**
-     * Creates the service of a member that has not started yet. It hosts the application's state machine, unless
-     * {@code application} is null. {@code wake} schedules a step of the member.
-     */
-    SimClientService(
-        final int memberId,
-        final SimOptions options,
-        final MachineSource application,
-        final boolean isNamedLog,
-        final Runnable wake)
+    SimClientService(final SimCluster cluster, final int memberId)
     {
-        this.isNamedLog = isNamedLog;
+        this.cluster = cluster;
         this.memberId = memberId;
-        this.application = application;
+        options = cluster.options;
         random = new SimRandom(options.seed(), "host" + memberId);
         maxWholeReply = new SimRandom(options.seed(), "answers").pick(
             3, 64, MachineReplies.MAX_PART_LENGTH, MachineReplies.MAX_PART_LENGTH);
-        this.options = options;
-        this.wake = wake;
         config = new DeskConfig(
             options.disks().durability() == Durability.FLUSHED ? 1 : 2,
             options.clients().sessionTimeoutNs(),
@@ -88,29 +75,26 @@ final class SimClientService implements ResponseLinks, Feeds
 
     void attach(final SimLink link)
     {
-        links.removeIf(old -> !old.isClientThere() && !ways.containsKey(old.connectionId));
+        links.removeIf(old -> !old.isClientThere() && !responsesOf.containsKey(old.connectionId));
         links.add(link);
     }
 
-    void onStart(
-        final Replica newReplica, final Journal journal, final SnapshotStore store, final SimPeers peers,
-        final SimClock clock)
+    void onStart(final SimMember member, final Journal journal, final PeerIdentity identity, final Group group)
     {
-        replica = newReplica;
+        replica = member.replica();
         entries = new Entries(journal, replica);
-        host = application == null ? null :
-            new SimHost(application, replica, entries, store, options, random, clock,
-                maxWholeReply);
+        applier = cluster.application == null ? null :
+            new SimApplier(member, cluster.application, entries, random, maxWholeReply);
         expiry = new ExpiryWatch(memberId, options.clients().sessionTimeoutNs());
-        service = new ClientService(replica, config, this, this, host == null ? new WithoutMachine() : host);
-        service.formation(formation);
-        if (host != null)
+        service = new ClientService(replica, config, this, this, applier == null ? new WithoutMachine() : applier);
+        service.formation(cluster.formation);
+        if (applier != null)
         {
-            host.serve(service, peers, clock);
+            applier.serve(member, service, identity, group);
         }
         requests = new RequestAdapter(SimLink.IDENTITY, memberId, service);
         feeds = new FeedTable(
-            entries, options.clients().maxPartLength(), options.timing().heartbeatIntervalNs(), isNamedLog);
+            entries, options.clients().maxPartLength(), options.timing().heartbeatIntervalNs(), isNamedLog());
         links.forEach(SimLink::onMemberStart);
     }
 
@@ -154,23 +138,17 @@ final class SimClientService implements ResponseLinks, Feeds
 
     void onCrash()
     {
-        if (application != null)
+        if (cluster.application != null)
         {
-            application.onCrash(memberId);
+            cluster.application.onCrash(memberId);
         }
-        host = null;
+        applier = null;
         service = null;
         expiry = null;
         feeds = null;
-        ways.clear();
+        responsesOf.clear();
         outboxes.clear();
         links.forEach(SimLink::onMemberCrash);
-    }
-
-    /** Sets the cluster formation that the member reports after its next start. */
-    void formation(final long newFormation)
-    {
-        formation = newFormation;
     }
 
     /** The member's decided log. Valid only while the member is running. */
@@ -184,9 +162,10 @@ final class SimClientService implements ResponseLinks, Feeds
         return service != null;
     }
 
+    /** Schedules a step of the member, in which it polls its clients. */
     void wake()
     {
-        wake.run();
+        cluster.member(memberId).input(this::poll);
     }
 
     /** Passes the requests that have arrived to the service. */
@@ -214,18 +193,18 @@ final class SimClientService implements ResponseLinks, Feeds
     /** Called before the replica's duty cycle. */
     void begin(final long nowNs)
     {
-        if (host != null)
+        if (applier != null)
         {
-            host.begin(nowNs);
+            applier.begin(nowNs);
         }
     }
 
     /** Handles a frame with digests of a peer's state. */
     void onDigests(final DirectBuffer frame, final int length)
     {
-        if (host != null)
+        if (applier != null)
         {
-            host.onFrame(frame, length);
+            applier.onFrame(frame, length);
         }
     }
 
@@ -233,30 +212,31 @@ final class SimClientService implements ResponseLinks, Feeds
     int work(final long nowNs)
     {
         expiry.onWork(replica, nowNs);
-        if (host != null)
+        if (applier != null)
         {
-            host.work(nowNs);
+            applier.work(nowNs);
         }
         final int workCount = service.work(nowNs) + feeds.work(replica.decidedThrough(), nowNs);
-        return host == null ? workCount : workCount + host.apply(nowNs);
+        return applier == null ? workCount : workCount + applier.apply(nowNs);
     }
 
     /** How long the member may sleep. In a real node, a separate thread serves the feeds. */
     long restNs()
     {
-        return feeds.feedCount() > 0 ? 0 : Math.min(service.restNs(), host == null ? Long.MAX_VALUE : host.restNs());
+        return feeds.feedCount() > 0 ? 0 :
+            Math.min(service.restNs(), applier == null ? Long.MAX_VALUE : applier.restNs());
     }
 
     /** Null without a state machine. */
-    SnapshotSource hostedSnapshots()
+    SnapshotSource machineSnapshots()
     {
-        return host == null ? null : host.snapshots();
+        return applier == null ? null : applier.snapshots();
     }
 
     /** Whether the hosted state machine, if any, has applied all that this member knows to be decided. */
     boolean hasAppliedAll()
     {
-        return host == null || host.isAtEnd();
+        return applier == null || applier.isAtEnd();
     }
 
     @Override
@@ -267,13 +247,13 @@ final class SimClientService implements ResponseLinks, Feeds
         {
             if (link.connectionId == connectionId)
             {
-                final SimLink.Way way = link.new Way();
+                final SimLink.Responses responses = link.new Responses();
                 final CommandsEncoder commands =
-                    new CommandsEncoder(SimLink.IDENTITY, memberId, connectionId, way::sendCommands);
-                ways.put(connectionId, way);
+                    new CommandsEncoder(SimLink.IDENTITY, memberId, connectionId, responses::sendCommands);
+                responsesOf.put(connectionId, responses);
                 outboxes.put(connectionId, commands);
                 return new ReplyEncoder(
-                    SimLink.IDENTITY, memberId, connectionId, way::sendAnswer, maxWholeReply);
+                    SimLink.IDENTITY, memberId, connectionId, responses::sendAnswer, maxWholeReply);
             }
         }
         return null;
@@ -282,7 +262,7 @@ final class SimClientService implements ResponseLinks, Feeds
     @Override
     public boolean isNamedLog()
     {
-        return isNamedLog;
+        return cluster.logId != 0;
     }
 
     @Override
@@ -296,7 +276,7 @@ final class SimClientService implements ResponseLinks, Feeds
     {
         feeds.forget(connectionId);
         outboxes.remove(connectionId);
-        ways.remove(connectionId).close();
+        responsesOf.remove(connectionId).close();
     }
 
     @Override

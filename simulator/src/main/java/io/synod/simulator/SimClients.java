@@ -3,6 +3,8 @@ package io.synod.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.synod.client.ClientTimes;
 import io.synod.simulator.check.ClientChecker;
@@ -14,7 +16,7 @@ final class SimClients
 {
     final SimOptions options;
     final EventQueue events;
-    private final List<SimMember> members;
+    final SimCluster cluster;
     final OrderChecker order;
     final ClientChecker checker;
     private final List<SimClient> appenders = new ArrayList<>();
@@ -23,7 +25,7 @@ final class SimClients
     private final List<SimParticipant> all = new ArrayList<>();
     private final SimPositions positions;
     private final SimOwners owners;
-    private final SimReleases releases;
+    final SimReleases releases;
     private long connections;
     private long instances;
     /** The bytes of all commands that appenders have offered. */
@@ -31,17 +33,16 @@ final class SimClients
     /** Whether appenders mostly only keep their sessions alive. */
     boolean areRare;
 
-    SimClients(
-        final SimOptions options, final EventQueue events, final List<SimMember> members, final OrderChecker order)
+    SimClients(final SimCluster cluster)
     {
-        this.options = options;
-        this.events = events;
-        this.members = members;
-        this.order = order;
+        this.cluster = cluster;
+        options = cluster.options;
+        events = cluster.events;
+        order = cluster.order;
         checker = new ClientChecker(order);
-        positions = new SimPositions(options, events, members);
-        owners = new SimOwners(options, events, members, order.positions().owners());
-        releases = new SimReleases(options, events, members);
+        positions = new SimPositions(cluster);
+        owners = new SimOwners(cluster);
+        releases = new SimReleases(cluster);
         for (int i = 0; i < options.clients().appenders(); i++)
         {
             appenders.add(new SimClient(i, this, new SimRandom(options.seed(), "client" + i)));
@@ -65,7 +66,7 @@ final class SimClients
 
     SimLinks newLinks(final SimRandom random)
     {
-        return new SimLinks(options, events, random, members, checker, ++connections);
+        return new SimLinks(this, random, ++connections);
     }
 
     /** Returns a new id for a producer instance, which lasts from one start to the next crash. */
@@ -88,7 +89,7 @@ final class SimClients
             });
             case CLIENT_LOSS -> links.forEach(link -> link.loseSilently(1 + (fault.other() >>> 16) % 7));
             case CLIENT_PAUSE -> who.pause(fault.amount());
-            default -> who.vanish();
+            default -> who.crash();
         }
     }
 
@@ -98,11 +99,6 @@ final class SimClients
         all.add(client);
     }
 
-    void onReplaced(final SimMember member)
-    {
-        releases.watch(member);
-    }
-
     /** The cluster has been restored from a backup. Clients that append or read start again. */
     void restore()
     {
@@ -110,7 +106,7 @@ final class SimClients
         appenders.forEach(SimClient::restore);
         subscribers.forEach(SimSubscriber::restore);
         all.stream().filter(client -> client instanceof SimSeeker || client instanceof SimProducer)
-            .forEach(SimParticipant::vanish);
+            .forEach(SimParticipant::crash);
     }
 
     /** Ends the fault phase: clients send no new requests, and all their links are healed. */
@@ -127,12 +123,6 @@ final class SimClients
     {
         appenders.forEach(SimPolled::leave);
         subscribers.forEach(SimPolled::leave);
-    }
-
-    /** Stops applications from releasing commands, because named logs have no releases. */
-    void releaseNothing()
-    {
-        releases.finish();
     }
 
     /** Whether every request has an outcome, and every subscriber has read the whole log. */
@@ -186,13 +176,9 @@ final class SimClients
 
     String describe()
     {
-        final StringBuilder text = new StringBuilder();
-        appenders.stream().filter(client -> !client.isIdle()).forEach(client -> text
-            .append("; ")
-            .append(client.describe()));
-        subscribers.stream().filter(subscriber -> !subscriber.isAtEnd()).forEach(subscriber -> text
-            .append("; ")
-            .append(subscriber.describe()));
-        return text.toString();
+        return Stream.concat(
+            appenders.stream().filter(client -> !client.isIdle()).map(SimClient::describe),
+            subscribers.stream().filter(subscriber -> !subscriber.isAtEnd()).map(SimSubscriber::describe))
+            .map(text -> "; " + text).collect(Collectors.joining());
     }
 }

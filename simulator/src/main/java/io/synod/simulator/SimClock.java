@@ -7,7 +7,7 @@ final class SimClock
     /** Longer than any run, and short enough that no sum of times overflows. */
     private static final long NEVER_NS = Long.MAX_VALUE / 4;
     /** The maximum error of a wall clock that is synchronized with a time server. */
-    private static final long SERVED_ERROR_NS = 5_000_000L;
+    private static final long MAX_SYNC_ERROR_NS = 5_000_000L;
     /** The time server's time at the start of a run. */
     private static final long START_NS = 1L << 40;
 
@@ -23,7 +23,7 @@ final class SimClock
         hasTimeServer = options.hasTimeServer();
         rate = random.between(1 / options.maxClockRate(), options.maxClockRate() + 1e-9);
         originNs = random.between(0L, 1L << 40);
-        wallOffsetNs = random.between(0L, hasTimeServer ? SERVED_ERROR_NS : options.timing().leaderTimeoutNs());
+        wallOffsetNs = random.between(0L, hasTimeServer ? MAX_SYNC_ERROR_NS : options.timing().leaderTimeoutNs());
     }
 
     long localNs()
@@ -37,7 +37,7 @@ final class SimClock
     }
 
     /** How long it takes this clock to advance by {@code localNs}. */
-    long whileNs(final long localNs)
+    long elapsedNs(final long localNs)
     {
         return localNs <= 0 ? 0 : 1 + (long)Math.ceil(Math.min(localNs, NEVER_NS) / rate);
     }

@@ -23,12 +23,17 @@ final class SimCluster
 {
     final SimOptions options;
     final EventQueue events;
-    /** The nodes that host this log; null if each member has its own machine. */
-    private final SimNodes nodes;
-    private final int logId;
-    private final Consumer<SimMember> afterStep;
+    /** The nodes that this log shares with other logs; null if each member has its own machine. */
+    final SimNodes nodes;
+    final int logId;
+    /**
+     * Null if all members exist from the start. Otherwise the log begins without members, the caller adds them with
+     * {@link #replace}, and this callback runs after each of their steps.
+     */
+    final Consumer<SimMember> afterStep;
     final ChosenLog chosen;
-    private final MachineSource application;
+    /** Null if the members have no state machine. */
+    final MachineSource application;
     final OrderChecker order;
     final SimNetwork network;
     final Trace trace;
@@ -38,39 +43,27 @@ final class SimCluster
     final SimClients clients;
     final SimOperator operator;
     final SimRestores restores;
+    /** Increases with each restore, so that clients can detect that the cluster is a different one. */
+    long formation = 1;
 
-    /**
-     * The nodes that host a log.
-     *
-     * @param afterStep null if each node has a member from the start. Otherwise the log begins without members, the
-     *                  caller adds them with {@link #replace}, and this is called after each of their steps.
-     */
-    record Hosting(SimNodes nodes, int logId, Consumer<SimMember> afterStep)
-    {
-    }
-
-    SimCluster(final SimOptions options, final Consumer<String> lines)
-    {
-        this(options, null, lines);
-    }
-
-    /** Members host the state machines of an application, if there is one. */
+    /** Creates a cluster in which each member has its own machine. */
     SimCluster(final SimOptions options, final MachineSource application, final Consumer<String> lines)
     {
-        this(options, application, null, lines);
+        this(options, application, null, 0, null, lines);
     }
 
-    /** Creates a cluster that shares its nodes with other logs, unless {@code hosting} is null. */
     SimCluster(
         final SimOptions options,
         final MachineSource application,
-        final Hosting hosting,
+        final SimNodes nodes,
+        final int logId,
+        final Consumer<SimMember> afterStep,
         final Consumer<String> lines)
     {
         this.options = options;
-        nodes = hosting == null ? null : hosting.nodes();
-        logId = hosting == null ? 0 : hosting.logId();
-        afterStep = hosting == null ? null : hosting.afterStep();
+        this.nodes = nodes;
+        this.logId = logId;
+        this.afterStep = afterStep;
         events = nodes == null ? new EventQueue() : nodes.events;
         this.application = application;
         order = new OrderChecker(application == null);
@@ -82,28 +75,25 @@ final class SimCluster
             new SimNetwork(options, events, receiver) : new SimNetwork(options, nodes.network, receiver);
         for (int i = 0; i < options.memberCount(); i++)
         {
-            final int memberId = i;
-            services.add(new SimClientService(
-                i, options, application, logId != 0, () -> members.get(memberId).pollClients()));
-            services.get(i).formation(1);
-            members.add(born(afterStep == null ? SimBirth.first(i, options.membership()) : SimBirth.absent(i)));
+            services.add(new SimClientService(this, i));
+            members.add(
+                newMember(afterStep == null ? MemberOrigin.first(i, options.membership()) : MemberOrigin.absent(i)));
         }
         operator = new SimOperator(this);
         restores = new SimRestores(this);
-        clients = new SimClients(options, events, members, order);
+        clients = new SimClients(this);
         if (nodes != null)
         {
-            clients.releaseNothing();
+            // Named logs have no releases.
+            clients.releases.finish();
         }
     }
 
-    private SimMember born(final SimBirth birth)
+    private SimMember newMember(final MemberOrigin origin)
     {
         final MemberChecker checker = new MemberChecker(
-            birth.memberId(), birth.incarnation(), birth.digest(), chosen, order, runOfBallot, this::led);
-        final SimMember.Place place =
-            new SimMember.Place(nodes == null ? null : nodes.all.get(birth.memberId()), logId, network, afterStep);
-        return new SimMember(birth, options, events, place, checker, trace, services.get(birth.memberId()));
+            origin.memberId(), origin.incarnation(), origin.digest(), chosen, order, runOfBallot, this::led);
+        return new SimMember(this, origin, checker, services.get(origin.memberId()));
     }
 
     private void led(final int memberId, final ReplicaView view)
@@ -116,11 +106,10 @@ final class SimCluster
     }
 
     /** Replaces a member that has stopped permanently with a new one. */
-    void replace(final SimBirth birth)
+    void replace(final MemberOrigin origin)
     {
-        final SimMember member = born(birth);
-        members.set(birth.memberId(), member);
-        clients.onReplaced(member);
+        final SimMember member = newMember(origin);
+        members.set(origin.memberId(), member);
         if (member.sharesDisk())
         {
             member.start();
@@ -129,18 +118,17 @@ final class SimCluster
 
     /**
      * Replaces the cluster with a restored one that has this initial membership and the log through {@code lastSlot}.
-     * The formation lets clients detect that the cluster is a different one.
      */
-    void replaceAll(final List<SimBirth> births, final long lastSlot, final Group membership, final long formation)
+    void replaceAll(final List<MemberOrigin> origins, final long lastSlot, final Group membership)
     {
         members.forEach(SimMember::dieForGood);
         chosen.restore(lastSlot, membership);
         order.restore(lastSlot);
         runOfBallot.clear();
-        services.forEach(service -> service.formation(formation));
+        formation++;
         operator.restore();
         clients.restore();
-        births.forEach(this::replace);
+        origins.forEach(this::replace);
     }
 
     SimMember member(final int memberId)
@@ -148,21 +136,11 @@ final class SimCluster
         return members.get(memberId);
     }
 
-    /** Runs events until the virtual time reaches the limit. */
-    void runUntil(final long limitNs)
-    {
-        boolean goesOn = true;
-        while (goesOn)
-        {
-            goesOn = events.step(limitNs);
-        }
-    }
-
     /** Whether a member of the core set must converge. A removed member need not, even if it is unaware of that. */
     boolean isIn(final long core, final SimMember member)
     {
         return MemberSet.contains(core, member.memberId) && !member.isDeadForGood() &&
-            chosen.names(member.memberId, member.birth.digest());
+            chosen.names(member.memberId, member.origin.digest());
     }
 
     /** The members that are {@linkplain #isIn in} a core. */

@@ -19,7 +19,6 @@ import io.synod.journal.memory.BlockStorage;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
-import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
 
@@ -32,16 +31,12 @@ final class SimDisk extends SimPart
     private static final long CLUSTER_ID = 7;
     private static final long RESTORE_STEP_NS = 1_000_000L;
 
-    private final int memberId;
+    private final SimMember member;
     private final Incarnation incarnation;
     /** Null if the journal has a disk to itself. */
     private final NodeDisk nodeDisk;
     private final boolean usesWriteAhead;
-    private final MemberChecker checker;
-    private final CrashPoint crashPoint;
-    private final Runnable onForced;
-    private final Runnable onFailed;
-    private final BlockStorage storage;
+    final BlockStorage storage;
     private final JournalConfig config;
     private final LongArrayList ends = new LongArrayList();
     private final Rot rot;
@@ -52,39 +47,23 @@ final class SimDisk extends SimPart
     private boolean isFailing;
     private boolean isFull;
     private long fullUntilNs;
-    private long sharedRoom = Long.MAX_VALUE;
+    private long capacity = Long.MAX_VALUE;
     private boolean isLost;
     private boolean mayRefuse;
-    private int forcing;
-    private long forces;
+    private int syncingRecords;
+    private long syncs;
     private long slowUntilNs;
     private long slowByNs;
 
-    /** Identifies the journal's owner. {@code nodeDisk} is null if the journal has a disk to itself. */
-    record Directory(SimBirth birth, int logId, NodeDisk nodeDisk)
+    SimDisk(final SimMember member, final NodeDisk nodeDisk)
     {
-    }
-
-    SimDisk(
-        final Directory directory,
-        final SimOptions options,
-        final EventQueue events,
-        final MemberChecker checker,
-        final CrashPoint crashPoint,
-        final Runnable onForced,
-        final Runnable onFailed)
-    {
-        super(options, events, new SimRandom(options.seed(), "disk" + directory.birth().memberId()));
-        memberId = directory.birth().memberId();
-        nodeDisk = directory.nodeDisk();
-        usesWriteAhead = nodeDisk != null && directory.logId() != 0;
+        super(member.options, member.events, new SimRandom(member.options.seed(), "disk" + member.memberId));
+        this.member = member;
+        this.nodeDisk = nodeDisk;
+        usesWriteAhead = nodeDisk != null && member.logId != 0;
         // The write-ahead file must distinguish successive directories of the same log.
-        incarnation = new Incarnation(options.seed(), usesWriteAhead ? directory.birth().digest() : memberId);
-        this.checker = checker;
-        this.crashPoint = crashPoint;
-        this.onForced = onForced;
-        this.onFailed = onFailed;
-        storage = new BlockStorage(crashPoint::onCall);
+        incarnation = new Incarnation(options.seed(), usesWriteAhead ? member.origin.digest() : member.memberId);
+        storage = new BlockStorage(member.crashPoint::onCall);
         // Runs the journals and tables of named logs, which grow on demand.
         if (usesWriteAhead || Boolean.getBoolean("synod.small"))
         {
@@ -95,7 +74,7 @@ final class SimDisk extends SimPart
             storage.reportSpace();
         }
         rot = new Rot(storage, options.disks().segmentLength(), random);
-        config = new JournalConfig(CLUSTER_ID, memberId, usesWriteAhead ? directory.logId() : 0,
+        config = new JournalConfig(CLUSTER_ID, member.memberId, usesWriteAhead ? member.logId : 0,
             options.disks().segmentLength(), options.disks().durability(), 0, 8)
             .checkHolds(options.limits().maxBatchLength());
     }
@@ -121,19 +100,16 @@ final class SimDisk extends SimPart
         {
             left++;
         }
-        Violation.check(left >= durableRecords, "S1", "durable records are lost", memberId, left, durableRecords);
-        for (int i = durableRecords; i < left; i++)
-        {
-            checker.onDurable(memory.records().get(i));
-        }
-        durableRecords = left;
+        Violation.check(left >= durableRecords, "S1", "durable records are lost", member.memberId, left,
+            durableRecords);
+        markDurable(left, Long.MAX_VALUE);
         while (ends.size() > left)
         {
             ends.removeAt(ends.size() - 1);
         }
         memory = MemoryJournal.afterCrash(memory, left, listener);
         final int firstRecord = firstRecord(mapped, ends, memory);
-        return new SimJournal(memberId, mapped, memory, firstRecord, crashPoint, this::onAppended);
+        return new SimJournal(member.memberId, mapped, memory, firstRecord, member.crashPoint, this::onAppended);
     }
 
     /** Restores a backup onto a new machine. Returns the first slot after the backup. */
@@ -146,11 +122,7 @@ final class SimDisk extends SimPart
             final long nextSlot = Restore.restore(
                 backup, journal, mapped.syncer(), () -> timeNs[0] += RESTORE_STEP_NS, snapshots);
             mapped.syncer().force();
-            while (durableRecords < ends.size())
-            {
-                checker.onDurable(memory.records().get(durableRecords));
-                durableRecords++;
-            }
+            markDurable(ends.size(), Long.MAX_VALUE);
             return nextSlot;
         }
         catch (final IOException ex)
@@ -212,17 +184,17 @@ final class SimDisk extends SimPart
     void work()
     {
         mapped.syncer().makeSegment(events.nowNs());
-        force();
+        startSync();
     }
 
-    private void force()
+    private void startSync()
     {
         if (isForcing || durableRecords == ends.size())
         {
             return;
         }
         isForcing = true;
-        forcing = ends.size();
+        syncingRecords = ends.size();
         final long slowNs = events.nowNs() < slowUntilNs ? slowByNs : 0;
         await((options.diskNs() == 0 ? 0 : random.exponential(options.diskNs())) + slowNs);
     }
@@ -234,17 +206,17 @@ final class SimDisk extends SimPart
             nodeDisk.sync(this, delayNs);
             return;
         }
-        final long mine = ++forces;
+        final long syncId = ++syncs;
         events.after(delayNs, () ->
         {
-            if (isForcing && mine == forces)
+            if (isForcing && syncId == syncs)
             {
-                forced();
+                finishSync();
             }
         });
     }
 
-    private void forced()
+    private void finishSync()
     {
         if (isFailing)
         {
@@ -256,7 +228,7 @@ final class SimDisk extends SimPart
         }
         catch (final StorageFault | CrashNow died)
         {
-            onFailed.run();
+            member.fail(options.timing().leaderTimeoutNs());
             return;
         }
         onSynced();
@@ -271,14 +243,21 @@ final class SimDisk extends SimPart
     void onSynced()
     {
         isForcing = false;
-        final long position = mapped.durablePosition();
         // Records appended during the fsync may be on disk too, but are not reported yet.
-        while (durableRecords < forcing && ends.getLong(durableRecords) <= position)
+        markDurable(syncingRecords, mapped.durablePosition());
+        member.onSynced();
+    }
+
+    /**
+     * Reports the first {@code records} records to the checker as durable, as far as they end at or before a position.
+     */
+    private void markDurable(final int records, final long position)
+    {
+        while (durableRecords < records && ends.getLong(durableRecords) <= position)
         {
-            checker.onDurable(memory.records().get(durableRecords));
+            member.checker.onDurable(memory.records().get(durableRecords));
             durableRecords++;
         }
-        onForced.run();
     }
 
     private long onAppended(final long end)
@@ -311,23 +290,13 @@ final class SimDisk extends SimPart
         return isForcing;
     }
 
-    BlockStorage storage()
-    {
-        return storage;
-    }
-
-    long used()
-    {
-        return storage.used();
-    }
-
     /** Reduces the journal's capacity by the space that other files use on the same disk. */
     void share(final long othersLength)
     {
-        sharedRoom = options.disks().size() - othersLength;
+        capacity = options.disks().size() - othersLength;
         if (!isFull)
         {
-            storage.room(sharedRoom);
+            storage.room(capacity);
         }
     }
 
@@ -340,7 +309,7 @@ final class SimDisk extends SimPart
         {
             if (events.nowNs() >= fullUntilNs)
             {
-                makeRoom();
+                freeSpace();
             }
         });
     }
@@ -363,9 +332,9 @@ final class SimDisk extends SimPart
         }
     }
 
-    void makeRoom()
+    void freeSpace()
     {
-        storage.room(sharedRoom);
+        storage.room(capacity);
         isFull = false;
     }
 

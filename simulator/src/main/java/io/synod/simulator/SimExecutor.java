@@ -35,7 +35,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         void fail(Throwable thrown);
     }
 
-    private final Owner process;
+    final Owner process;
     private boolean isShutdown;
     private boolean isStopped;
 
@@ -44,51 +44,10 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         this.process = process;
     }
 
-    SimExecutor(final SimProcess process)
-    {
-        this(new Owner()
-        {
-            @Override
-            public long nowNs()
-            {
-                return process.clock().nanoTime();
-            }
-
-            @Override
-            public void after(final long delayNs, final Runnable action)
-            {
-                process.after(delayNs, action);
-            }
-
-            @Override
-            public void onTaskFailed(final Throwable thrown)
-            {
-                process.tell("has a task that throws " + thrown);
-            }
-
-            @Override
-            public void fail(final Throwable thrown)
-            {
-                process.fail(thrown);
-            }
-        });
-    }
-
     /** Returns a future that throws instead of blocking, and whose timeouts are in virtual time. */
     public <T> CompletableFuture<T> newFuture()
     {
         return new SimFuture<>(this);
-    }
-
-    long nowNs()
-    {
-        return process.nowNs();
-    }
-
-    /** Schedules an internal action, which is not a task of the program. */
-    void after(final long delayNs, final Runnable action)
-    {
-        process.after(delayNs, action);
     }
 
     /** Reports an exception that would otherwise be visible only in the task's future. */
@@ -139,7 +98,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     {
         if (!isShutdown)
         {
-            run(task, Math.max(0, task.dueNs() - nowNs()));
+            run(task, Math.max(0, task.getDelay(TimeUnit.NANOSECONDS)));
         }
     }
 
@@ -148,7 +107,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     {
         refuseIfShutdown();
         final long delayNs = Math.max(0, unit.toNanos(delay));
-        final SimTask<V> started = new SimTask<>(this, task, nowNs() + delayNs, unit.toNanos(period));
+        final SimTask<V> started = new SimTask<>(this, task, process.nowNs() + delayNs, unit.toNanos(period));
         run(started, delayNs);
         return started;
     }
@@ -197,7 +156,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
     @Override
     protected <V> RunnableFuture<V> newTaskFor(final Callable<V> callable)
     {
-        return new SimTask<>(this, callable, nowNs(), 0);
+        return new SimTask<>(this, callable, process.nowNs(), 0);
     }
 
     @Override

@@ -83,14 +83,14 @@ final class SimFuture<T> extends CompletableFuture<T>
     @Override
     public CompletableFuture<T> orTimeout(final long timeout, final TimeUnit unit)
     {
-        executor.after(unit.toNanos(timeout), () -> completeExceptionally(new TimeoutException()));
+        executor.process.after(unit.toNanos(timeout), () -> completeExceptionally(new TimeoutException()));
         return this;
     }
 
     @Override
     public CompletableFuture<T> completeOnTimeout(final T value, final long timeout, final TimeUnit unit)
     {
-        executor.after(unit.toNanos(timeout), () -> complete(value));
+        executor.process.after(unit.toNanos(timeout), () -> complete(value));
         return this;
     }
 }

@@ -2,6 +2,8 @@
 package io.synod.simulator;
 
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 import org.agrona.MutableDirectBuffer;
 
@@ -21,7 +23,7 @@ import io.synod.simulator.check.Violation;
 final class SimJournal implements Journal
 {
     private final int memberId;
-    private final MappedJournal mapped;
+    final MappedJournal mapped;
     private final MemoryJournal memory;
     private final CrashPoint crashPoint;
     private final LongUnaryOperator onAppended;
@@ -171,26 +173,6 @@ final class SimJournal implements Journal
         memory.dropThrough(slot);
     }
 
-    MappedJournal mapped()
-    {
-        return mapped;
-    }
-
-    boolean isTruncatable(final long throughSlot, final long neededPosition)
-    {
-        return mapped.isTruncatable(throughSlot, neededPosition);
-    }
-
-    boolean isOutOfRoom()
-    {
-        return mapped.syncer().isOutOfRoom();
-    }
-
-    void leave(final long bytes)
-    {
-        mapped.syncer().leave(bytes);
-    }
-
     /** Removes old slots from both journals. */
     void truncate(final long throughSlot, final long neededPosition)
     {
@@ -325,8 +307,7 @@ final class SimJournal implements Journal
         @Override
         public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long recoveryEnd)
         {
-            final MemoryRecord record = next();
-            same(record, record.ballot() == ballot && record.slot() == slot && record.chainFrom() == chainFrom &&
+            expect(record -> record.ballot() == ballot && record.slot() == slot && record.chainFrom() == chainFrom &&
                 record.recoveryEnd() == recoveryEnd && isAccept(record));
             handler.onAcceptRecord(ballot, slot, chainFrom, recoveryEnd);
         }
@@ -334,8 +315,7 @@ final class SimJournal implements Journal
         @Override
         public void onDecidedEntryRecord(final long ballot, final long slot)
         {
-            final MemoryRecord record = next();
-            same(record, record.ballot() == ballot && record.slot() == slot &&
+            expect(record -> record.ballot() == ballot && record.slot() == slot &&
                 record.type() == MemoryRecord.Type.DECIDED_ENTRY);
             handler.onDecidedEntryRecord(ballot, slot);
         }
@@ -343,16 +323,14 @@ final class SimJournal implements Journal
         @Override
         public void onPromiseRecord(final long ballot)
         {
-            final MemoryRecord record = next();
-            same(record, record.ballot() == ballot && record.type() == MemoryRecord.Type.PROMISE);
+            expect(record -> record.ballot() == ballot && record.type() == MemoryRecord.Type.PROMISE);
             handler.onPromiseRecord(ballot);
         }
 
         @Override
         public void onDecidedMarkRecord(final long decidedThrough)
         {
-            final MemoryRecord record = next();
-            same(record, record.slot() == decidedThrough &&
+            expect(record -> record.slot() == decidedThrough &&
                 (record.type() == MemoryRecord.Type.DECIDED_MARK || record.type() == MemoryRecord.Type.STATE));
             handler.onDecidedMarkRecord(decidedThrough);
         }
@@ -362,34 +340,31 @@ final class SimJournal implements Journal
         {
             // Skip the records that were truncated from the real journal.
             replayed = firstRecord;
-            final MemoryRecord record = next();
-            same(record, record.type() == MemoryRecord.Type.STATE && record.ballot() == state.promisedBallot() &&
+            final MemoryRecord replayedState = expect(record ->
+                record.type() == MemoryRecord.Type.STATE && record.ballot() == state.promisedBallot() &&
                 record.slot() == state.decidedThrough() && record.chainFrom() == state.chainFrom());
-            memory.dropThrough(record.firstSequence());
+            memory.dropThrough(replayedState.firstSequence());
             handler.onStateRecord(state);
         }
 
         @Override
         public void onSnapshotRecord(final long ballot, final long slot)
         {
-            final MemoryRecord record = next();
-            same(record, record.ballot() == ballot && record.slot() == slot &&
+            expect(record -> record.ballot() == ballot && record.slot() == slot &&
                 record.type() == MemoryRecord.Type.SNAPSHOT);
             handler.onSnapshotRecord(ballot, slot);
         }
     }
 
-    private MemoryRecord next()
+    /** Returns the next record of the reference journal, and checks that the replayed record matches it. */
+    private MemoryRecord expect(final Predicate<MemoryRecord> isSame)
     {
         Violation.check(replayed < memory.records().size(), "S1", "a record comes back that was never appended, or cut",
             memberId, replayed);
-        return memory.replayOne(replayed++);
-    }
-
-    private void same(final MemoryRecord record, final boolean isSame)
-    {
-        Violation.check(isSame, "S1", "another record comes back than was appended", memberId, replayed,
+        final MemoryRecord record = memory.replayOne(replayed++);
+        Violation.check(isSame.test(record), "S1", "another record comes back than was appended", memberId, replayed,
             record.ballot(), record.slot());
+        return record;
     }
 
     private void compare(final long slot, final boolean isRead, final Entry read, final boolean isExpected)
@@ -414,13 +389,7 @@ final class SimJournal implements Journal
 
     private static boolean hasSameBody(final Entry a, final Entry b)
     {
-        for (int i = 0; i < b.length(); i++)
-        {
-            if (a.buffer().getByte(a.offset() + i) != b.buffer().getByte(b.offset() + i))
-            {
-                return false;
-            }
-        }
-        return true;
+        return IntStream.range(0, b.length())
+            .allMatch(i -> a.buffer().getByte(a.offset() + i) == b.buffer().getByte(b.offset() + i));
     }
 }

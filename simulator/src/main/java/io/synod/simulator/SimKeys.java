@@ -18,8 +18,8 @@ final class SimKeys extends SimPart
 {
     /** Simulates Aeron's status messages, which show a sender that its session is alive. Shorter than any frame. */
     private static final byte[] STATUS = {0};
-    private static final double REPLIED = 0.5;
-    private static final double CHANGED = 0.05;
+    private static final double REPLY_CHANCE = 0.5;
+    private static final double TAMPER_CHANCE = 0.05;
 
     private final Keys keys = Keys.create();
     private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
@@ -35,7 +35,7 @@ final class SimKeys extends SimPart
         Arrays.setAll(sessions, memberId -> new Sessions(keys));
     }
 
-    void onLife(final int memberId, final boolean isAlive)
+    void onStartOrCrash(final int memberId, final boolean isAlive)
     {
         sessions[memberId] = isAlive ? new Sessions(keys) : null;
     }
@@ -56,7 +56,7 @@ final class SimKeys extends SimPart
         {
             return null;
         }
-        if (random.chance(CHANGED))
+        if (random.chance(TAMPER_CHANCE))
         {
             final byte[] changed = datagram.clone();
             changed[random.between(0, changed.length - 1)] ^= (byte)random.between(1, 255);
@@ -70,7 +70,7 @@ final class SimKeys extends SimPart
             return null;
         }
         Violation.check(unseal(from, to, datagram) == null, "K2", "a datagram counts twice", from, to);
-        if (random.chance(REPLIED) && sessions[to].sealReply(ByteBuffer.wrap(STATUS), address(from), buffer))
+        if (random.chance(REPLY_CHANCE) && sessions[to].sealReply(ByteBuffer.wrap(STATUS), address(from), buffer))
         {
             socket(to).send(buffer, address(from));
         }

@@ -50,16 +50,10 @@ final class SimLink extends SimPart
     /** Wakes the client. Null if the client polls at its own pace, in which case few frames wake the member. */
     private Runnable onArrival;
 
-    SimLink(
-        final SimOptions options,
-        final EventQueue events,
-        final SimRandom random,
-        final SimClientService member,
-        final ClientChecker checker,
-        final long connectionId)
+    SimLink(final SimClients clients, final SimRandom random, final SimClientService member, final long connectionId)
     {
-        super(options, events, random);
-        this.checker = checker;
+        super(clients.options, clients.events, random);
+        checker = clients.checker;
         this.member = member;
         this.connectionId = connectionId;
         final int length = options.clients().streamLength();
@@ -89,7 +83,7 @@ final class SimLink extends SimPart
         {
             return false;
         }
-        final long arrivesNs = send(requests, head, headLength, body, bodyOffset, length);
+        final long arrivesNs = send(requests, SimWire.join(head, headLength, body, bodyOffset, length));
         if (length > 0)
         {
             member.requestBytes += length;
@@ -123,21 +117,12 @@ final class SimLink extends SimPart
         }
     }
 
-    private long send(
-        final SimStream stream,
-        final DirectBuffer head,
-        final int headLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int length)
+    private long send(final SimStream stream, final byte[] bytes)
     {
-        final byte[] bytes = new byte[headLength + length];
-        head.getBytes(0, bytes, 0, headLength);
-        body.getBytes(bodyOffset, bytes, headLength, length);
         final long arrivesNs = stream.send(bytes, events.nowNs() + delayNs());
         if (random.chance(options.clients().spoilt()))
         {
-            stream.spoil(random);
+            stream.corrupt(random);
         }
         return arrivesNs;
     }
@@ -176,12 +161,12 @@ final class SimLink extends SimPart
 
     private void checkAccepted(final SimStream.Frame frame, final long accepted)
     {
-        Violation.check(accepted == (frame.isSpoilt() ? 0 : 1), "W1", "a frame with a wrong byte is taken, or a good " +
-            "one is not", connectionId, accepted);
+        Violation.check(accepted == (frame.isCorrupted() ? 0 : 1), "W1",
+            "a frame with a wrong byte is taken, or a good one is not", connectionId, accepted);
     }
 
     /** The client has crashed. */
-    void vanish()
+    void crash()
     {
         isClientThere = false;
         requests.lose(random.between(0, requests.size()));
@@ -210,31 +195,11 @@ final class SimLink extends SimPart
             }
             requests.remove();
             checkAccepted(frame, adapter.count(FrameError.NONE) - acceptedBefore);
-            if (!frame.isSpoilt())
+            if (!frame.isCorrupted())
             {
                 member.onTaken(frame.bytes());
             }
         }
-    }
-
-    private boolean sendBack(
-        final SimStream stream,
-        final DirectBuffer head,
-        final int headLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int length)
-    {
-        if (!isConnected || stream.isFull() || drawBackPressure())
-        {
-            return false;
-        }
-        final long arrivesNs = send(stream, head, headLength, body, bodyOffset, length);
-        if (onArrival != null)
-        {
-            events.after(arrivesNs - events.nowNs(), onArrival);
-        }
-        return true;
     }
 
     /** The member has crashed. A prefix of the frames that it sent may still arrive. */
@@ -257,10 +222,10 @@ final class SimLink extends SimPart
     void cut()
     {
         isCut = true;
-        final long mine = ++cuts;
+        final long cutId = ++cuts;
         events.after(lingerNs(), () ->
         {
-            if (isCut && mine == cuts)
+            if (isCut && cutId == cuts)
             {
                 breakOff();
             }
@@ -368,22 +333,20 @@ final class SimLink extends SimPart
     }
 
     /** The response streams that a member has opened to the client. Sending after they are closed is a violation. */
-    final class Way
+    final class Responses
     {
         private boolean isClosed;
 
         boolean sendAnswer(
             final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
         {
-            check();
-            return sendBack(answers, head, headLength, body, offset, length);
+            return send(answers, SimWire.join(head, headLength, body, offset, length));
         }
 
         boolean sendCommands(
             final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
         {
-            check();
-            return sendBack(commands, head, headLength, body, offset, length);
+            return send(commands, SimWire.join(head, headLength, body, offset, length));
         }
 
         void close()
@@ -391,9 +354,19 @@ final class SimLink extends SimPart
             isClosed = true;
         }
 
-        private void check()
+        private boolean send(final SimStream stream, final byte[] frame)
         {
             Violation.check(!isClosed, "B2", "something is sent on a way that was closed", connectionId);
+            if (!isConnected || stream.isFull() || drawBackPressure())
+            {
+                return false;
+            }
+            final long arrivesNs = SimLink.this.send(stream, frame);
+            if (onArrival != null)
+            {
+                events.after(arrivesNs - events.nowNs(), onArrival);
+            }
+            return true;
         }
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
-import io.synod.simulator.check.ClientChecker;
 import io.synod.transport.client.CommandsAdapter;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.ReplyAdapter;
@@ -30,15 +29,12 @@ final class SimLinks implements MemberLinks
     private final int[] memberIds;
     private final List<SimLink> links = new ArrayList<>();
     private final List<RequestOutbox> outboxes = new ArrayList<>();
+    private ReplyAdapter replies;
+    private CommandsAdapter commands;
 
-    SimLinks(
-        final SimOptions options,
-        final EventQueue events,
-        final SimRandom random,
-        final List<SimMember> members,
-        final ClientChecker checker,
-        final long connectionId)
+    SimLinks(final SimClients clients, final SimRandom random, final long connectionId)
     {
+        final List<SimMember> members = clients.cluster.members;
         this.connectionId = connectionId;
         isNamedLog = members.get(0).clientSide.isNamedLog();
         memberIds = new int[members.size()];
@@ -46,7 +42,7 @@ final class SimLinks implements MemberLinks
         {
             memberIds[i] = i;
             final SimClientService side = members.get(i).clientSide;
-            final SimLink link = new SimLink(options, events, random, side, checker, connectionId);
+            final SimLink link = new SimLink(clients, random, side, connectionId);
             side.attach(link);
             links.add(link);
             outboxes.add(new RequestEncoder(SimLink.IDENTITY, i, connectionId, link::sendRequest));
@@ -101,14 +97,14 @@ final class SimLinks implements MemberLinks
         return outboxes.get(memberId).sendConnect((int)connectionId, 1, "aeron:udp?endpoint=localhost:1");
     }
 
-    ReplyAdapter answersTo(final ReplyInbox inbox)
+    void deliverRepliesTo(final ReplyInbox inbox)
     {
-        return new ReplyAdapter(SimLink.IDENTITY, connectionId, inbox);
+        replies = new ReplyAdapter(SimLink.IDENTITY, connectionId, inbox);
     }
 
-    CommandsAdapter commandsTo(final CommandsInbox inbox)
+    void deliverCommandsTo(final CommandsInbox inbox)
     {
-        return new CommandsAdapter(SimLink.IDENTITY, connectionId, inbox);
+        commands = new CommandsAdapter(SimLink.IDENTITY, connectionId, inbox);
     }
 
     SimLink link(final int memberId)
@@ -116,14 +112,14 @@ final class SimLinks implements MemberLinks
         return links.get(memberId);
     }
 
-    void pollReplies(final ReplyAdapter adapter)
+    void pollReplies()
     {
-        links.forEach(link -> link.pollReplies(adapter));
+        links.forEach(link -> link.pollReplies(replies));
     }
 
-    void pollCommands(final CommandsAdapter adapter)
+    void pollCommands()
     {
-        links.forEach(link -> link.pollCommands(adapter));
+        links.forEach(link -> link.pollCommands(commands));
     }
 
     /** Describes for a failure report which members are connected, and which are serving. */
@@ -143,9 +139,9 @@ final class SimLinks implements MemberLinks
         links.forEach(link -> link.onArrival(wakeClient));
     }
 
-    void vanish()
+    void crash()
     {
-        links.forEach(SimLink::vanish);
+        links.forEach(SimLink::crash);
     }
 
     void calm()

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import java.util.function.LongToIntFunction;
 
 import io.synod.Appender;
@@ -37,12 +36,9 @@ final class SimLog implements ProgramLog, ClientListener
         }
     }
 
-    private final int client;
+    private final SimProgram program;
     private final SimProcess process;
-    private final SimClients clients;
     private final Application application;
-    private final IntSupplier numbers;
-    private final SimRandom random;
     private final ArrayDeque<Unsent> unsent = new ArrayDeque<>();
     private final Map<Integer, SimFuture<Long>> sequences = new TreeMap<>();
     private final Map<Integer, SimFuture<byte[]>> answers = new TreeMap<>();
@@ -52,20 +48,11 @@ final class SimLog implements ProgramLog, ClientListener
     private boolean isCalm;
     private boolean isClosed;
 
-    SimLog(
-        final int client,
-        final SimProcess process,
-        final SimClients clients,
-        final Application application,
-        final IntSupplier numbers,
-        final SimRandom random)
+    SimLog(final SimProgram program, final SimProcess process)
     {
-        this.client = client;
+        this.program = program;
         this.process = process;
-        this.clients = clients;
-        this.application = application;
-        this.numbers = numbers;
-        this.random = random;
+        application = program.application;
     }
 
     // Called by the program.
@@ -100,8 +87,8 @@ final class SimLog implements ProgramLog, ClientListener
         if (admit(future))
         {
             connect();
-            final int number = numbers.getAsInt();
-            application.onQuery(client, number, query.clone(), consistency);
+            final int number = program.nextNumber();
+            application.onQuery(program.client, number, query.clone(), consistency);
             answers.put(number, future);
             session.ask(number, query, consistency);
         }
@@ -134,7 +121,7 @@ final class SimLog implements ProgramLog, ClientListener
             throw new IllegalArgumentException(
                 "a command of " + asked.length + " bytes is longer than " + LONGEST + ", the limit of simulations");
         }
-        return new SimFuture<>((SimExecutor)process.executor());
+        return new SimFuture<>(process.executor());
     }
 
     /** Whether a request may be sent. A request to the log of a dead process never completes. */
@@ -156,8 +143,8 @@ final class SimLog implements ProgramLog, ClientListener
     {
         if (session == null)
         {
-            links = clients.newLinks(random);
-            session = new SimSession(client, clients, links, random.nextLong(), this);
+            links = program.clients.newLinks(program.random);
+            session = new SimSession(program.client, program.clients, links, program.random.nextLong(), this);
             if (isCalm)
             {
                 links.calm();
@@ -168,8 +155,8 @@ final class SimLog implements ProgramLog, ClientListener
     private int send(final byte[] command, final boolean wantsAnswer)
     {
         connect();
-        final int number = numbers.getAsInt();
-        application.onCommand(client, number, command.clone());
+        final int number = program.nextNumber();
+        application.onCommand(program.client, number, command.clone());
         unsent.add(new Unsent(number, command.clone(), wantsAnswer));
         return number;
     }
@@ -180,13 +167,13 @@ final class SimLog implements ProgramLog, ClientListener
         if (!isClosed && process.isAlive())
         {
             isClosed = true;
-            unsent.forEach(command -> onNoAnswer(client, command.number, notSent()));
+            unsent.forEach(command -> onNoAnswer(program.client, command.number, notSent()));
             if (session != null)
             {
                 session.loseAll("the log was closed before this was acknowledged or answered");
                 session.close();
             }
-            vanish();
+            crash();
         }
     }
 
@@ -203,7 +190,7 @@ final class SimLog implements ProgramLog, ClientListener
         {
             unsent.remove();
         }
-        session.flush();
+        session.core.flush();
     }
 
     void calm()
@@ -215,11 +202,11 @@ final class SimLog implements ProgramLog, ClientListener
         }
     }
 
-    void vanish()
+    void crash()
     {
         if (links != null)
         {
-            links.vanish();
+            links.crash();
         }
     }
 
@@ -242,15 +229,15 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     @Override
-    public void onSession(final int of, final long sessionId, final LongToIntFunction numbersOfSession)
+    public void onSession(final int client, final long sessionId, final LongToIntFunction numbersOfSession)
     {
-        application.onSession(of, sessionId, numbersOfSession);
+        application.onSession(client, sessionId, numbersOfSession);
     }
 
     @Override
-    public void onAcknowledged(final int of, final int number, final long sequence)
+    public void onAcknowledged(final int client, final int number, final long sequence)
     {
-        application.onAcknowledged(of, number, sequence);
+        application.onAcknowledged(client, number, sequence);
         final SimFuture<Long> future = sequences.remove(number);
         if (future != null)
         {
@@ -259,17 +246,17 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     @Override
-    public void onAnswer(final int of, final int number, final long sequence, final byte[] answer)
+    public void onAnswer(final int client, final int number, final long sequence, final byte[] answer)
     {
-        application.onAnswer(of, number, sequence, answer);
+        application.onAnswer(client, number, sequence, answer);
         final SimFuture<byte[]> future = answers.remove(number);
         process.after(0, () -> future.complete(answer));
     }
 
     @Override
-    public void onNoAnswer(final int of, final int number, final RuntimeException reason)
+    public void onNoAnswer(final int client, final int number, final RuntimeException reason)
     {
-        application.onNoAnswer(of, number, reason);
+        application.onNoAnswer(client, number, reason);
         final SimFuture<?> future = sequences.containsKey(number) ? sequences.remove(number) : answers.remove(number);
         process.after(0, () -> future.completeExceptionally(reason));
     }

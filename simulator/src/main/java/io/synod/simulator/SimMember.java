@@ -35,17 +35,17 @@ final class SimMember extends SimPart
 {
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     final int memberId;
-    private final SimWire wire;
-    private final MemberChecker checker;
+    final SimWire wire;
+    final MemberChecker checker;
     private final Trace trace;
     final SimDisk disk;
     final SimSnapshots snapshots;
-    private final CrashPoint crashPoint = new CrashPoint();
-    final SimBirth birth;
+    final CrashPoint crashPoint = new CrashPoint();
+    final MemberOrigin origin;
     private final ReplicaConfig config;
     private final long restoredSlot;
-    private final SimClock clock;
-    private final LeaderWatch leaderWatch;
+    final SimClock clock;
+    final LeaderWatch leaderWatch;
     final SimClientService clientSide;
 
     /** Null if the member has its own machine. Otherwise the node runs the member as a task, created at each start. */
@@ -54,9 +54,8 @@ final class SimMember extends SimPart
     private final Consumer<SimMember> afterStep;
     private SleepingTask task;
     private Replica replica;
-    private Group group;
     private PeerAdapter adapter;
-    private int life;
+    private int starts;
     private boolean isAlive;
     private boolean isDeadForGood;
     private boolean isMended;
@@ -66,30 +65,20 @@ final class SimMember extends SimPart
     private long crashes;
     private long steps;
 
-    /** Where a member runs. {@code node} is null if the member has its own machine; see {@link SimCluster.Hosting}. */
-    record Place(SimNode node, int logId, SimNetwork network, Consumer<SimMember> afterStep)
-    {
-    }
-
     SimMember(
-        final SimBirth birth,
-        final SimOptions options,
-        final EventQueue events,
-        final Place place,
-        final MemberChecker checker,
-        final Trace trace,
+        final SimCluster cluster, final MemberOrigin origin, final MemberChecker checker,
         final SimClientService clientSide)
     {
-        super(options, events, new SimRandom(options.seed(), "member" + birth.memberId()));
-        memberId = birth.memberId();
-        this.birth = birth;
-        wire = new SimWire(memberId, place.network(), trace);
-        node = place.node();
-        logId = place.logId();
-        afterStep = place.afterStep();
-        isDeadForGood = birth.isAbsent();
+        super(cluster.options, cluster.events, new SimRandom(cluster.options.seed(), "member" + origin.memberId()));
+        memberId = origin.memberId();
+        this.origin = origin;
+        trace = cluster.trace;
+        wire = new SimWire(memberId, cluster.network, trace);
+        node = cluster.nodes == null ? null : cluster.nodes.all.get(memberId);
+        logId = cluster.logId;
+        afterStep = cluster.afterStep;
+        isDeadForGood = origin.isAbsent();
         this.checker = checker;
-        this.trace = trace;
         this.clientSide = clientSide;
         clock = node == null ? new SimClock(options, events, random) : node.clock;
         leaderWatch = new LeaderWatch(memberId, options);
@@ -98,10 +87,9 @@ final class SimMember extends SimPart
             .withLimits(options.limits())
             .withPriority(options.priorityOf(memberId))
             .withSeed(random.nextLong());
-        disk = new SimDisk(new SimDisk.Directory(birth, logId, node == null ? null : node.disk), options, events,
-            checker, crashPoint, this::forced, () -> fail(options.timing().leaderTimeoutNs()));
-        snapshots = new SimSnapshots(memberId, options, events, crashPoint);
-        restoredSlot = birth.backup() == null ? Slot.NONE : restore(birth.backup());
+        disk = new SimDisk(this, node == null ? null : node.disk);
+        snapshots = new SimSnapshots(cluster, memberId, crashPoint);
+        restoredSlot = origin.backup() == null ? Slot.NONE : restore(origin.backup());
         if (!sharesDisk())
         {
             start();
@@ -127,14 +115,14 @@ final class SimMember extends SimPart
     DirectBuffer backUp()
     {
         final DirectBuffer[] backup = new DirectBuffer[1];
-        step(() -> backup[0] = snapshots.backUp(clientSide.log(), clientSide.hostedSnapshots() != null));
+        step(() -> backup[0] = snapshots.backUp(clientSide.log(), clientSide.machineSnapshots() != null));
         return backup[0];
     }
 
     // The following methods crash and restart the member.
 
     /** Handles a fault in the middle of a step. On a shared disk the fault stops the node, as in production. */
-    private void fail(final long meanDownNs)
+    void fail(final long meanDownNs)
     {
         if (sharesDisk())
         {
@@ -161,17 +149,17 @@ final class SimMember extends SimPart
         {
             task.end();
         }
-        wire.network().onLife(memberId, false);
+        wire.network().onStartOrCrash(memberId, false);
         crashes++;
         crashPoint.disarm();
         waiting.clear();
         trace.crash(memberId, disk.records());
         snapshots.crash(disk.crash(node != null && node.isAlive()));
         clientSide.onCrash();
-        final long mine = crashes;
+        final long crashId = crashes;
         events.after(downNs, () ->
         {
-            if (mine == crashes)
+            if (crashId == crashes)
             {
                 start();
             }
@@ -201,20 +189,20 @@ final class SimMember extends SimPart
         {
             return;
         }
-        life++;
+        starts++;
         if (!isMended && random.chance(options.crashInside() / 8))
         {
             crashPoint.arm(random.between(1, 30));
         }
         isAlive = true;
-        wire.network().onLife(memberId, true);
+        wire.network().onStartOrCrash(memberId, true);
         pausedUntilNs = 0;
         try
         {
             final SimJournal journal = disk.start(this::onAppend);
             final LogState snapshot = snapshots.open();
-            group = birth.newGroup();
-            final PeerIdentity identity = birth.identityIn(group);
+            final Group group = new Group(origin.description(), origin.fromSlot());
+            final PeerIdentity identity = origin.identityIn(group);
             final Outbox encoder = new PeerEncoder(identity, wire);
             final Outbox outbox = new SpyOutbox(memberId, encoder, journal, crashPoint, checker, wire.network(), trace);
             replica = new Replica(config, group, journal, outbox, snapshot, restoredSlot);
@@ -223,8 +211,8 @@ final class SimMember extends SimPart
             {
                 replica.treatDemotionsAsRemovals();
             }
-            clientSide.onStart(replica, journal, snapshots.store(), new SimPeers(identity, wire, group), clock);
-            snapshots.start(replica, journal, clientSide.hostedSnapshots(), identity, wire);
+            clientSide.onStart(this, journal, identity, group);
+            snapshots.start(replica, journal, clientSide.machineSnapshots(), identity, wire);
             adapter = new PeerAdapter(identity, replica.inbox());
         }
         catch (final CrashNow died)
@@ -242,11 +230,11 @@ final class SimMember extends SimPart
         checker.onStart(replica, disk.installedAtStart());
         if (node == null)
         {
-            scheduleTick(life);
+            scheduleTick(starts);
         }
         else
         {
-            task = new Hosted();
+            task = new MemberTask();
             if (logId != 0)
             {
                 replica.enableStandingHeartbeats(task.standing());
@@ -256,9 +244,9 @@ final class SimMember extends SimPart
     }
 
     /** The task that runs this member on a node with several logs, from one start to the next crash. */
-    private final class Hosted extends SleepingTask
+    private final class MemberTask extends SleepingTask
     {
-        Hosted()
+        MemberTask()
         {
             super(node.replicas(), SimMember.this.logId);
         }
@@ -304,14 +292,14 @@ final class SimMember extends SimPart
         clientSide.onAppend(record);
     }
 
-    private void scheduleTick(final int ofLife)
+    private void scheduleTick(final int startId)
     {
         final long intervalNs = options.timing().heartbeatIntervalNs() / 3;
         events.after(random.between(intervalNs / 2, intervalNs), () ->
         {
-            if (isAlive && life == ofLife)
+            if (isAlive && starts == startId)
             {
-                scheduleTick(ofLife);
+                scheduleTick(startId);
                 if (!isPaused())
                 {
                     step(this::work);
@@ -398,7 +386,7 @@ final class SimMember extends SimPart
         if (options.disks().isLimited())
         {
             disk.share(snapshots.used());
-            snapshots.share(disk.used());
+            snapshots.share(disk.storage.used());
         }
     }
 
@@ -461,11 +449,6 @@ final class SimMember extends SimPart
 
     // The following methods inject and clear faults.
 
-    void crashInside(final int calls)
-    {
-        crashPoint.arm(calls);
-    }
-
     void pause(final long durationNs)
     {
         if (node != null)
@@ -474,12 +457,7 @@ final class SimMember extends SimPart
             return;
         }
         pausedUntilNs = events.nowNs() + durationNs;
-        events.after(durationNs, this::goOn);
-        onPause();
-    }
-
-    void onPause()
-    {
+        events.after(durationNs, this::resume);
         leaderWatch.onPause();
     }
 
@@ -489,7 +467,7 @@ final class SimMember extends SimPart
     }
 
     /** Processes the inputs that were queued during the pause, in order. */
-    private void goOn()
+    private void resume()
     {
         while (isAlive && !isPaused() && !waiting.isEmpty())
         {
@@ -497,20 +475,15 @@ final class SimMember extends SimPart
         }
     }
 
-    void stepClock(final long byNs)
-    {
-        clock.step(byNs);
-    }
-
     /** Clears all faults of this machine. */
     void mend()
     {
-        disk.makeRoom();
-        mendAllButRoom();
+        disk.freeSpace();
+        mendExceptFullDisk();
     }
 
     /** Clears all faults of this machine except a full disk. */
-    void mendAllButRoom()
+    void mendExceptFullDisk()
     {
         isMended = true;
         pausedUntilNs = 0;
@@ -518,7 +491,7 @@ final class SimMember extends SimPart
         disk.mend();
         setRetention();
         start();
-        goOn();
+        resume();
     }
 
     /** Sets the retention as an operator would, and restarts the member if that is needed. */
@@ -530,15 +503,10 @@ final class SimMember extends SimPart
         }
     }
 
-    private void forced()
+    void onSynced()
     {
         trace.durable(memberId, disk.durableRecords());
         input(() -> replica.onDurable(disk.durablePosition()));
-    }
-
-    void pollClients()
-    {
-        input(clientSide::poll);
     }
 
     boolean isAlive()

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.Arrays;
 import java.util.function.IntPredicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
@@ -14,10 +14,9 @@ import io.synod.simulator.check.Violation;
  * The links between members. Each direction can be cut separately, and loses, duplicates, delays and reorders frames. A
  * frame in flight when its link is cut may or may not arrive.
  */
-@Internal
-public final class SimNetwork extends SimPart
+final class SimNetwork extends SimPart
 {
-    public interface Receiver
+    interface Receiver
     {
         void onFrame(int to, DirectBuffer frame, int length);
     }
@@ -35,19 +34,17 @@ public final class SimNetwork extends SimPart
     /** Null if links have unlimited bandwidth. */
     private SimPipes pipes;
     private boolean isMeasured;
-    private boolean isCalm;
     private long calmBits;
     private long sent;
     private int inFlight;
     private long linkChanges;
 
-    public SimNetwork(final SimOptions options, final EventQueue events, final Receiver receiver)
+    SimNetwork(final SimOptions options, final EventQueue events, final Receiver receiver)
     {
         super(options, events, new SimRandom(options.seed(), "network"));
         this.receiver = receiver;
         isUp = new boolean[options.memberCount()][options.memberCount()];
-        healAll();
-        linkChanges = 0;
+        Arrays.stream(isUp).forEach(links -> Arrays.fill(links, true));
     }
 
     /** A network for another log, whose links are cut and healed together with those of {@code shared}. */
@@ -100,7 +97,7 @@ public final class SimNetwork extends SimPart
 
     private boolean isCalm(final int from, final int to)
     {
-        return isCalm && MemberSet.contains(calmBits, from) && MemberSet.contains(calmBits, to);
+        return MemberSet.contains(calmBits, from) && MemberSet.contains(calmBits, to);
     }
 
     /** Encrypts all frames. Call this before the first frame is sent. */
@@ -132,15 +129,15 @@ public final class SimNetwork extends SimPart
     }
 
     /** Records that a member has started or crashed. In both cases it has no sessions with its peers. */
-    void onLife(final int memberId, final boolean isAlive)
+    void onStartOrCrash(final int memberId, final boolean isAlive)
     {
         if (keys != null)
         {
-            keys.onLife(memberId, isAlive);
+            keys.onStartOrCrash(memberId, isAlive);
         }
         if (pipes != null)
         {
-            pipes.onLife(memberId, isAlive);
+            pipes.onStartOrCrash(memberId, isAlive);
         }
     }
 
@@ -158,16 +155,15 @@ public final class SimNetwork extends SimPart
         return isUp[from][to];
     }
 
+    void setBothWays(final int a, final int b, final boolean up)
+    {
+        set(a, b, up);
+        set(b, a, up);
+    }
+
     void healAll()
     {
-        for (int i = 0; i < isUp.length; i++)
-        {
-            for (int j = 0; j < isUp.length; j++)
-            {
-                isUp[i][j] |= i == j;
-                set(i, j, true);
-            }
-        }
+        heal(MemberSet.ofFirst(isUp.length));
     }
 
     /** Partitions the network into one of the {@link Shapes}. */
@@ -186,16 +182,17 @@ public final class SimNetwork extends SimPart
     /** Makes the links among these members reliable from now on. Other links are unchanged. */
     void calm(final long members)
     {
-        isCalm = true;
         calmBits = members;
+        heal(members);
+    }
+
+    private void heal(final long members)
+    {
         for (int i = 0; i < isUp.length; i++)
         {
             for (int j = 0; j < isUp.length; j++)
             {
-                if (isCalm(i, j))
-                {
-                    set(i, j, true);
-                }
+                set(i, j, isUp[i][j] || MemberSet.contains(members, i) && MemberSet.contains(members, j));
             }
         }
     }

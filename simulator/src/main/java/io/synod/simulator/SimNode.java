@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
 
@@ -27,56 +26,35 @@ final class SimNode extends SimPart implements LogClient.Owner
     private static final int CAMPAIGNS = 2;
     private static final int STEPS_AT_ONCE = 3;
 
-    /** A component that runs in the process in addition to the members. */
-    interface Tenant
-    {
-        /** Runs before the members start. */
-        void onStart();
-
-        void onCrash();
-
-        /** The nodes that get pulses. */
-        long peers();
-    }
-
     final int memberId;
     /** The disk with the shared write-ahead file; null if each journal is synced separately. */
     final NodeDisk disk;
     final SimClock clock;
     private final SimWire wire;
-    private final Supplier<List<SimMember>> members;
+    private final SimNodes nodes;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     /** Null while the node is down. */
     private SleepingReplicas replicas;
-    private Tenant tenant;
+    /** Runs the catalog's agent in this process; null in runs without a catalog. */
+    CatalogNode catalogNode;
     private long crashes;
     private long pausedUntilNs;
 
-    SimNode(
-        final SimOptions options,
-        final EventQueue events,
-        final SimWire wire,
-        final boolean hasWriteAhead,
-        final Supplier<List<SimMember>> members)
+    SimNode(final SimNodes nodes, final SimOptions options, final int memberId, final boolean hasWriteAhead)
     {
-        super(options, events, new SimRandom(options.seed(), "node" + wire.memberId()));
-        memberId = wire.memberId();
-        this.wire = wire;
-        this.members = members;
+        super(options, nodes.events, new SimRandom(options.seed(), "node" + memberId));
+        this.memberId = memberId;
+        this.nodes = nodes;
+        wire = new SimWire(memberId, nodes.network, nodes.trace);
         clock = new SimClock(options, events, random);
         disk = hasWriteAhead ? new NodeDisk(memberId, options, events, this::fail) : null;
         start();
         tick();
     }
 
-    void host(final Tenant newTenant)
-    {
-        tenant = newTenant;
-    }
-
     List<SimMember> members()
     {
-        return members.get();
+        return nodes.logs.stream().map(log -> log.member(memberId)).toList();
     }
 
     void start()
@@ -89,12 +67,12 @@ final class SimNode extends SimPart implements LogClient.Owner
             pausedUntilNs = 0;
             if (disk == null || disk.open(journals()))
             {
-                if (tenant != null)
+                if (catalogNode != null)
                 {
-                    tenant.onStart();
+                    catalogNode.onStart();
                 }
                 run();
-                members.get().forEach(SimMember::start);
+                members().forEach(SimMember::start);
             }
         }
     }
@@ -103,7 +81,7 @@ final class SimNode extends SimPart implements LogClient.Owner
     private Map<Integer, SimDisk> journals()
     {
         final Map<Integer, SimDisk> journals = new TreeMap<>();
-        members.get().stream().filter(member -> member.logId != 0 && !member.birth.isAbsent())
+        members().stream().filter(member -> member.logId != 0 && !member.origin.isAbsent())
             .forEach(member -> journals.put(member.logId, member.disk));
         return journals;
     }
@@ -133,15 +111,15 @@ final class SimNode extends SimPart implements LogClient.Owner
         {
             disk.crash();
         }
-        members.get().forEach(member -> member.crash(0));
-        if (tenant != null)
+        members().forEach(member -> member.crash(0));
+        if (catalogNode != null)
         {
-            tenant.onCrash();
+            catalogNode.onCrash();
         }
-        final long mine = ++crashes;
+        final long crashId = ++crashes;
         events.after(downNs, () ->
         {
-            if (mine == crashes)
+            if (crashId == crashes)
             {
                 start();
             }
@@ -152,7 +130,7 @@ final class SimNode extends SimPart implements LogClient.Owner
     {
         pausedUntilNs = events.nowNs() + durationNs;
         events.after(durationNs, this::resume);
-        members.get().forEach(SimMember::onPause);
+        members().forEach(member -> member.leaderWatch.onPause());
     }
 
     void mend()
@@ -220,7 +198,7 @@ final class SimNode extends SimPart implements LogClient.Owner
 
     private long peers()
     {
-        return tenant == null ? MemberSet.ofFirst(options.memberCount()) : tenant.peers();
+        return catalogNode == null ? MemberSet.ofFirst(options.memberCount()) : catalogNode.peers();
     }
 
     @Override
@@ -238,11 +216,6 @@ final class SimNode extends SimPart implements LogClient.Owner
                 action.run();
             }
         });
-    }
-
-    long nowNs()
-    {
-        return clock.localNs();
     }
 
     SleepingReplicas replicas()

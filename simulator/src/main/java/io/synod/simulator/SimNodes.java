@@ -27,9 +27,7 @@ final class SimNodes
         network = new SimNetwork(options, events, (to, frame, length) -> all.get(to).onPulseFrame(frame, length));
         for (int i = 0; i < options.memberCount(); i++)
         {
-            final int memberId = i;
-            all.add(new SimNode(options, events, new SimWire(i, network, trace), hasWriteAhead,
-                () -> logs.stream().map(log -> log.member(memberId)).toList()));
+            all.add(new SimNode(this, options, i, hasWriteAhead));
         }
     }
 
@@ -37,7 +35,7 @@ final class SimNodes
      * Adds a log.
      *
      * @param machines  null if the log has no state machine.
-     * @param afterStep see {@link SimCluster.Hosting}.
+     * @param afterStep see {@link SimCluster#afterStep}.
      * @param lines     receives the trace; may be null.
      */
     SimCluster addLog(
@@ -47,16 +45,11 @@ final class SimNodes
         final Consumer<SimMember> afterStep,
         final Consumer<String> lines)
     {
-        final SimCluster log = new SimCluster(options, machines, new SimCluster.Hosting(this, logId, afterStep),
+        final SimCluster log = new SimCluster(options, machines, this, logId, afterStep,
             lines == null ? null : line -> lines.accept("{\"log\":" + logId + "," + line.substring(1)));
         logs.add(log);
         log.members.stream().filter(SimMember::sharesDisk).forEach(SimMember::start);
         return log;
-    }
-
-    void pass(final long durationNs)
-    {
-        logs.get(0).runUntil(events.nowNs() + durationNs);
     }
 
     /** The totals of all logs. */

@@ -115,9 +115,9 @@ final class SimOperator
     private void lose(final int memberId, final Membership now)
     {
         final long others = now.voters() & ~(waiting | wanted) & ~MemberSet.of(memberId);
-        final long holders = cluster.members.stream()
+        final long upToDate = cluster.members.stream()
             .filter(member -> MemberSet.contains(others, member.memberId) && isSettled(member, now)).count();
-        if (holders < now.quorum().both() || cluster.chosen.isMembershipUndecided() ||
+        if (upToDate < now.quorum().both() || cluster.chosen.isMembershipUndecided() ||
             cluster.members.stream().anyMatch(member -> member.leads() && member.isPaused()) ||
             cluster.chosen.membership().epoch() != now.epoch())
         {
@@ -175,15 +175,15 @@ final class SimOperator
         for (int id = MemberSet.first(peers); id != MemberSet.NOBODY; id = MemberSet.next(peers, id))
         {
             final boolean hasLeft = cluster.member(id).isDeadForGood() && !cluster.chosen.membership().isMember(id);
-            known += group.digest(id) == cluster.member(id).birth.digest() && !hasLeft ? 1 : 0;
+            known += group.digest(id) == cluster.member(id).origin.digest() && !hasLeft ? 1 : 0;
         }
         return known == 0 && peers != MemberSet.EMPTY;
     }
 
     private void admit(final int memberId)
     {
-        final int incarnation = cluster.member(memberId).birth.incarnation() + 1;
-        final long digest = SimBirth.digestOf(memberId, incarnation);
+        final int incarnation = cluster.member(memberId).origin.incarnation() + 1;
+        final long digest = MemberOrigin.digestOf(memberId, incarnation);
         final Optional<SimMember> sponsor = cluster.members.stream()
             .filter(SimMember::isAlive)
             .filter(member -> member.replica().view().membership().isMember(memberId))
@@ -193,7 +193,7 @@ final class SimOperator
         {
             final Group group = sponsor.get().replica().view().group();
             waiting = MemberSet.without(waiting, memberId);
-            cluster.replace(new SimBirth(memberId, incarnation, group.description(), group.fromSlot(), null));
+            cluster.replace(new MemberOrigin(memberId, incarnation, group.description(), group.fromSlot(), null));
             return;
         }
         cluster.leader().ifPresent(leader ->
@@ -233,8 +233,8 @@ final class SimOperator
         final long[] digests = Memberships.digests();
         for (int id = 0; id < cluster.options.memberCount(); id++)
         {
-            final int incarnation = cluster.member(id).birth.incarnation();
-            digests[id] = SimBirth.digestOf(id, MemberSet.contains(waiting, id) ? incarnation + 1 : incarnation);
+            final int incarnation = cluster.member(id).origin.incarnation();
+            digests[id] = MemberOrigin.digestOf(id, MemberSet.contains(waiting, id) ? incarnation + 1 : incarnation);
         }
         final Membership next = new Membership(group.epoch() + 1, voters, learners, quorum);
         leader.input(() -> leader.replica().changeMembership(Memberships.describe(next, digests)));

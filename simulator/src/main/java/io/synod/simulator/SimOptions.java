@@ -56,8 +56,8 @@ public record SimOptions(
         final Membership membership = drawMembership(random);
         final Timing timing = drawTiming(random);
         final long timeoutNs = timing.leaderTimeoutNs();
-        final boolean isStormy = random.chance(0.2);
-        final boolean isRestless = random.chance(0.3);
+        final boolean hasManyFaults = random.chance(0.2);
+        final boolean hasCampaigns = random.chance(0.3);
         return new SimOptions(
             seed,
             membership,
@@ -65,16 +65,16 @@ public record SimOptions(
             drawLimits(random),
             timeoutNs * random.between(15, 40),
             random.chance(0.5) ? random.between(0.0, 0.3) : 0,
-            isRestless || random.chance(0.5) ? random.between(0.0, isRestless ? 0.8 : 0.3) : 0,
+            hasCampaigns || random.chance(0.5) ? random.between(0.0, hasCampaigns ? 0.8 : 0.3) : 0,
             random.chance(0.3) ? random.between(0.0, 0.2) : 0,
             random.between(MS / 10, timing.heartbeatIntervalNs() / 4),
             random.chance(0.4) ? random.between(0.0, 0.05) : 0,
             random.chance(0.8) ? random.between(MS / 20, timing.heartbeatIntervalNs() / 4) : 0,
             ClientOptions.draw(random, seed, timing),
-            random.chance(0.9) ? random.between(4, isStormy ? 60 : 20) : 0,
-            random.chance(0.9) ? random.between(8, isStormy ? 120 : 50) : 0,
+            random.chance(0.9) ? random.between(4, hasManyFaults ? 60 : 20) : 0,
+            random.chance(0.9) ? random.between(8, hasManyFaults ? 120 : 50) : 0,
             random.between(0, 16),
-            isRestless ? random.between(5, 40) : 0,
+            hasCampaigns ? random.between(5, 40) : 0,
             random.chance(0.4) ? random.between(1.0, hasLeases(seed) ? MAX_RATE_WITH_LEASES : 1.5) : 1,
             random.chance(0.8) ? 0.5 : 0,
             DiskOptions.draw(random, membership),

@@ -2,7 +2,6 @@
 package io.synod.simulator;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -12,28 +11,24 @@ import io.synod.session.Claimant;
 import io.synod.simulator.check.OwnerChecker;
 
 /** Clients with credentials compete for one named subscription, while an administrator reassigns it. */
-final class SimOwners extends SimPart
+final class SimOwners extends SimRoutine
 {
     private static final int SEEDS_PER_RUN_WITH_OWNERS = 8;
     private static final int RIVALS = 3;
     private static final int MAX_BURST = 3;
 
-    private final List<SimMember> members;
     private final OwnerChecker checker;
     private final UnsafeBuffer name = new UnsafeBuffer(OwnerChecker.NAME.getBytes(StandardCharsets.US_ASCII));
     /** Each assignment is to a new client, and the newest clients are the ones that compete. */
     private int newestClient = RIVALS;
-    private boolean isDone;
 
-    SimOwners(
-        final SimOptions options, final EventQueue events, final List<SimMember> members, final OwnerChecker checker)
+    SimOwners(final SimCluster cluster)
     {
-        super(options, events, new SimRandom(options.seed(), "owners"));
-        this.members = members;
-        this.checker = checker;
+        super(cluster, "owners");
+        checker = cluster.order.positions().owners();
         if (hasCredentials(options))
         {
-            askLater();
+            repeat(options.timing().heartbeatIntervalNs(), this::sendBurst);
         }
     }
 
@@ -43,19 +38,12 @@ final class SimOwners extends SimPart
         return Math.floorMod(options.seed() + 1, SEEDS_PER_RUN_WITH_OWNERS) == 0;
     }
 
-    private void askLater()
+    private void sendBurst()
     {
-        events.after(random.exponential(options.timing().heartbeatIntervalNs()), () ->
+        for (int i = random.between(1, MAX_BURST); i > 0; i--)
         {
-            if (!isDone)
-            {
-                askLater();
-                for (int i = random.between(1, MAX_BURST); i > 0; i--)
-                {
-                    members.forEach(member -> member.input(() -> ask(member.replica())));
-                }
-            }
-        });
+            members.forEach(member -> member.input(() -> ask(member.replica())));
+        }
     }
 
     private void ask(final Replica replica)
@@ -63,9 +51,9 @@ final class SimOwners extends SimPart
         if (random.chance(0.05))
         {
             newestClient++;
-            final String heir = "client" + newestClient;
-            checker.onAssigning(heir);
-            replica.assignSubscription(name, 0, name.capacity(), heir);
+            final String assignee = "client" + newestClient;
+            checker.onAssigning(assignee);
+            replica.assignSubscription(name, 0, name.capacity(), assignee);
             return;
         }
         final String client = "client" + (newestClient - random.between(0, RIVALS - 1));
@@ -75,10 +63,5 @@ final class SimOwners extends SimPart
         {
             checker.onProposed(slot, replica.leaderBallot(), client);
         }
-    }
-
-    void finish()
-    {
-        isDone = true;
     }
 }

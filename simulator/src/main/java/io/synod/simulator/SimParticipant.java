@@ -10,7 +10,7 @@ interface SimParticipant
     List<SimLink> linksTo(int memberId);
 
     /** Crashes the client, and starts a new one in its place. */
-    void vanish();
+    void crash();
 
     void pause(long durationNs);
 

@@ -36,7 +36,7 @@ final class SimPipes extends SimPart
     private final SimNetwork.Receiver receiver;
     private final IntPredicate isCandidate;
     private final Pipe[][] pipes;
-    private final int[] lives;
+    private final int[] generations;
     private final boolean[] isDown;
     /** The ledger of each receiver. */
     private final List<ByteLedger> ledgers;
@@ -74,7 +74,7 @@ final class SimPipes extends SimPart
         this.isCandidate = isCandidate;
         final int n = options.memberCount();
         pipes = new Pipe[n][n];
-        lives = new int[n];
+        generations = new int[n];
         isDown = new boolean[n];
         ledgers = Stream.generate(() -> new ByteLedger(options.limits().windowSlots())).limit(n).toList();
         hasBypass = options.limits().maxCommandLength() > MAX_LENGTH_WITHOUT_BYPASS || random.chance(0.5);
@@ -149,10 +149,10 @@ final class SimPipes extends SimPart
     private void deliver(
         final int from, final int to, final byte[] frame, final ByteLedger.Copy copy, final long arrivesNs)
     {
-        final int life = lives[from] + lives[to];
+        final int generationSum = generations[from] + generations[to];
         events.after(arrivesNs - events.nowNs(), () ->
         {
-            if (lives[from] + lives[to] == life)
+            if (generations[from] + generations[to] == generationSum)
             {
                 final UnsafeBuffer buffer = new UnsafeBuffer(frame);
                 if (copy != null && copy.isFill() && isCandidate.test(to))
@@ -170,11 +170,11 @@ final class SimPipes extends SimPart
     }
 
     /** Resets the streams of a member that has started or crashed. */
-    void onLife(final int memberId, final boolean isAlive)
+    void onStartOrCrash(final int memberId, final boolean isAlive)
     {
-        lives[memberId]++;
+        generations[memberId]++;
         isDown[memberId] = !isAlive;
-        ledger(memberId).onLife();
+        ledger(memberId).onStartOrCrash();
         ledgers.forEach(ledger -> ledger.onStreamLost(memberId, events.nowNs()));
         for (int peer = 0; peer < pipes.length; peer++)
         {

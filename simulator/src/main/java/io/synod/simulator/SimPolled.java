@@ -42,6 +42,19 @@ abstract class SimPolled extends SimPart implements SimParticipant
     /** Runs one duty cycle of the client. */
     abstract void poll(long nowNs);
 
+    /** Starts a new client, with new links and no pending requests. */
+    abstract void start();
+
+    @Override
+    public void crash()
+    {
+        if (!isDone)
+        {
+            links.crash();
+            start();
+        }
+    }
+
     @Override
     public List<SimLink> linksTo(final int memberId)
     {

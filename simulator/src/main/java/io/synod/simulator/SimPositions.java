@@ -1,46 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.List;
-
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.SubscriptionDescriptor;
 
 /** Moves and removes positions of named subscriptions directly at the leader, as any client could. */
-final class SimPositions extends SimPart
+final class SimPositions extends SimRoutine
 {
     private static final int NAMES = 3;
     private static final int MAX_STEP = 30;
 
-    private final List<SimMember> members;
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[1]);
     private final long[] positions = new long[NAMES];
-    private boolean isDone;
 
-    SimPositions(final SimOptions options, final EventQueue events, final List<SimMember> members)
+    SimPositions(final SimCluster cluster)
     {
-        super(options, events, new SimRandom(options.seed(), "positions"));
-        this.members = members;
+        super(cluster, "positions");
         if (random.chance(0.5))
         {
-            saveLater();
+            repeat(2 * options.timing().heartbeatIntervalNs(), this::moveOne);
         }
     }
 
-    private void saveLater()
+    private void moveOne()
     {
-        events.after(random.exponential(2 * options.timing().heartbeatIntervalNs()), () ->
-        {
-            if (!isDone)
-            {
-                saveLater();
-                final int i = random.between(0, NAMES - 1);
-                final boolean isRemoved = random.chance(0.02);
-                positions[i] = isRemoved ? SubscriptionDescriptor.REMOVED : positions[i] + random.between(0, MAX_STEP);
-                members.forEach(member -> member.input(() -> save(member, i)));
-            }
-        });
+        final int i = random.between(0, NAMES - 1);
+        final boolean isRemoved = random.chance(0.02);
+        positions[i] = isRemoved ? SubscriptionDescriptor.REMOVED : positions[i] + random.between(0, MAX_STEP);
+        members.forEach(member -> member.input(() -> save(member, i)));
     }
 
     private void save(final SimMember member, final int i)
@@ -51,10 +39,5 @@ final class SimPositions extends SimPart
         {
             positions[i] = Math.min(positions[i], member.replica().decidedSequence() + 1);
         }
-    }
-
-    void finish()
-    {
-        isDone = true;
     }
 }

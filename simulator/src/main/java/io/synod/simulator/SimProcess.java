@@ -6,10 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.IntSupplier;
-
-import org.agrona.concurrent.NanoClock;
 
 import io.synod.annotation.Internal;
 
@@ -18,18 +14,13 @@ import io.synod.annotation.Internal;
  * runs here.
  */
 @Internal
-public final class SimProcess
+public final class SimProcess implements SimExecutor.Owner
 {
-    private final int client;
-    private final SimClients clients;
-    private final Application application;
+    private final SimProgram program;
     private final EventQueue events;
-    private final SimRandom chance;
-    private final SimClock clock;
     private final Random random;
     private final SimExecutor executor = new SimExecutor(this);
     private final SimLog log;
-    private final Runnable onEnd;
     /** The actions that became due while the process was paused. */
     private final ArrayDeque<Runnable> late = new ArrayDeque<>();
     /** Completes when the program has finished. */
@@ -38,26 +29,14 @@ public final class SimProcess
     private long pausedUntilNs;
     private int scheduled;
 
-    /** A process that starts at once. {@code onEnd} is called if the program ends without a failure. */
-    SimProcess(
-        final int client,
-        final SimClients clients,
-        final Application application,
-        final SimClock clock,
-        final IntSupplier numbers,
-        final SimRandom chance,
-        final Runnable onEnd)
+    /** Creates a process that starts at once. */
+    SimProcess(final SimProgram program)
     {
-        this.client = client;
-        this.clients = clients;
-        this.application = application;
-        this.clock = clock;
-        this.chance = chance;
-        this.onEnd = onEnd;
-        events = clients.events;
-        random = new Random(chance.nextLong());
-        log = new SimLog(client, this, clients, application, numbers, chance);
-        application.onProcess(client, "starts");
+        this.program = program;
+        events = program.clients.events;
+        random = new Random(program.random.nextLong());
+        log = new SimLog(program, this);
+        program.trace("starts");
         after(0, this::launch);
         pollLater();
     }
@@ -69,15 +48,21 @@ public final class SimProcess
         return log;
     }
 
-    public ScheduledExecutorService executor()
+    public SimExecutor executor()
     {
         return executor;
     }
 
     /** The machine's clock, which keeps running while the process is paused. */
-    public NanoClock clock()
+    @Override
+    public long nowNs()
     {
-        return clock::localNs;
+        return program.clock.localNs();
+    }
+
+    public int restorePhase()
+    {
+        return program.clients.cluster.restores.phase();
     }
 
     public Random random()
@@ -98,7 +83,8 @@ public final class SimProcess
         try
         {
             ending = Objects.requireNonNull(
-                application.startProgram(client, this), "start of a program must return a future, not null")
+                program.application.startProgram(program.client, this),
+                "start of a program must return a future, not null")
                 .whenComplete((value, thrown) -> onProgramEnd(thrown));
         }
         catch (final Throwable thrown)
@@ -115,30 +101,33 @@ public final class SimProcess
         }
         else if (isAlive)
         {
-            application.onProcess(client, "has ended");
+            program.trace("has ended");
             die();
-            onEnd.run();
+            program.onFinished();
         }
     }
 
-    void fail(final Throwable thrown)
+    @Override
+    public void fail(final Throwable thrown)
     {
         if (isAlive)
         {
-            application.onProgramFailed(client, thrown);
+            program.application.onProgramFailed(program.client, thrown);
         }
     }
 
-    void tell(final String event)
+    @Override
+    public void onTaskFailed(final Throwable thrown)
     {
-        application.onProcess(client, event);
+        program.trace("has a task that throws " + thrown);
     }
 
     /** Runs an action after a delay on the process's clock, or when the process resumes if it is paused then. */
-    void after(final long delayNs, final Runnable action)
+    @Override
+    public void after(final long delayNs, final Runnable action)
     {
         scheduled++;
-        events.after(clock.whileNs(delayNs), () ->
+        events.after(program.clock.elapsedNs(delayNs), () ->
         {
             scheduled--;
             if (isAlive && (isPaused() || !late.isEmpty()))
@@ -166,12 +155,12 @@ public final class SimProcess
 
     private void pollLater()
     {
-        final long pauseNs = clients.options.clients().pauseNs();
-        events.after(chance.between(pauseNs / 2, 3 * pauseNs / 2), () ->
+        final long pauseNs = program.clients.options.clients().pauseNs();
+        events.after(program.random.between(pauseNs / 2, 3 * pauseNs / 2), () ->
         {
             if (isAlive && !isPaused())
             {
-                log.poll(clock.localNs());
+                log.poll(nowNs());
             }
             if (isAlive)
             {
@@ -187,17 +176,17 @@ public final class SimProcess
 
     void pause(final long durationNs)
     {
-        application.onProcess(client, "stands still");
+        program.trace("stands still");
         pausedUntilNs = events.nowNs() + durationNs;
-        events.after(durationNs, this::goOn);
+        events.after(durationNs, this::resume);
     }
 
     /** Runs the actions that became due during the pause. */
-    private void goOn()
+    private void resume()
     {
         if (isAlive && !isPaused())
         {
-            application.onProcess(client, "goes on");
+            program.trace("goes on");
         }
         while (isAlive && !isPaused() && !late.isEmpty())
         {
@@ -212,7 +201,7 @@ public final class SimProcess
         if (isPaused())
         {
             pausedUntilNs = 0;
-            goOn();
+            resume();
         }
     }
 
@@ -221,7 +210,7 @@ public final class SimProcess
     {
         isAlive = false;
         late.clear();
-        log.vanish();
+        log.crash();
     }
 
     List<SimLink> linksTo(final int memberId)

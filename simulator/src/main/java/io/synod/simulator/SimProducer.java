@@ -20,7 +20,6 @@ import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 import io.synod.simulator.check.ProducerChecker;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.ReplyAdapter;
 
 /**
  * An application that appends single commands and atomic groups with the production client, as a producer or without a
@@ -43,7 +42,6 @@ final class SimProducer extends SimPolled implements AckHandler
     /** The numbers that have no outcome yet. */
     private final Deque<Long> pending = new ArrayDeque<>();
     private ClientCore core;
-    private ReplyAdapter answers;
     private ProducerCore producer;
     private long instance;
     /** 0 until the name is open. */
@@ -56,12 +54,14 @@ final class SimProducer extends SimPolled implements AckHandler
         this.name = name;
         this.choosesEpochs = choosesEpochs;
         checker = clients.order.producers();
-        appear();
+        start();
         pollEvery(options.clients().pauseNs() / 2);
     }
 
-    private void appear()
+    @Override
+    void start()
     {
+        pending.clear();
         instance = clients.newInstance();
         producer = name == null ? null : new ProducerCore(name, drawOptions(), instance);
         nextNumber = name == null ? 1 : 0;
@@ -89,7 +89,7 @@ final class SimProducer extends SimPolled implements AckHandler
         {
             core.produceAs(producer);
         }
-        answers = links.answersTo(core);
+        links.deliverRepliesTo(core);
     }
 
     @Override
@@ -101,7 +101,7 @@ final class SimProducer extends SimPolled implements AckHandler
         }
         core.onTime(nowNs, this, SimSession.NO_QUERIES);
         final long lastBefore = producer == null ? 0 : producer.lastNumber();
-        links.pollReplies(answers);
+        links.pollReplies();
         Violation.check(producer == null || producer.lastNumber() >= lastBefore, "I22",
             "a producer's last number falls", instance, lastBefore);
         core.work();
@@ -114,11 +114,15 @@ final class SimProducer extends SimPolled implements AckHandler
         }
         if (isDone)
         {
-            leaveIfIdle();
+            hasLeft = pending.isEmpty();
+            if (hasLeft)
+            {
+                links.crash();
+            }
         }
         else if (random.chance(hasFailed ? 0.1 : 0.005))
         {
-            vanish();
+            crash();
         }
         else if (producer != null && producer.hasOpened() && !hasFailed && pending.isEmpty() && random.chance(0.05))
         {
@@ -130,20 +134,11 @@ final class SimProducer extends SimPolled implements AckHandler
         }
     }
 
-    private void leaveIfIdle()
-    {
-        hasLeft = pending.isEmpty();
-        if (hasLeft)
-        {
-            links.vanish();
-        }
-    }
-
     /** An idle producer gives up its connection, and later continues on a new one. */
     private void rest()
     {
         core.closeSession();
-        links.vanish();
+        links.crash();
         connect();
         pause(random.exponential(options.timing().leaderTimeoutNs()));
     }
@@ -231,17 +226,6 @@ final class SimProducer extends SimPolled implements AckHandler
     public List<SimLink> linksTo(final int memberId)
     {
         return hasLeft ? List.of() : super.linksTo(memberId);
-    }
-
-    @Override
-    public void vanish()
-    {
-        if (!isDone)
-        {
-            links.vanish();
-            pending.clear();
-            appear();
-        }
     }
 
     @Override

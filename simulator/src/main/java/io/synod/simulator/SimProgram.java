@@ -9,13 +9,13 @@ final class SimProgram implements SimParticipant
     private static final int LEADER_TIMEOUTS_TO_START = 6;
 
     final int client;
-    private final SimClients clients;
-    private final Application application;
-    private final SimRandom random;
-    private final SimClock clock;
+    final SimClients clients;
+    final Application application;
+    final SimRandom random;
+    final SimClock clock;
     /** Null before the first start, and between a crash and the next start. */
     private SimProcess process;
-    private int asked;
+    private int lastNumber;
     private boolean isCalm;
     private boolean isAtEnd;
 
@@ -36,12 +36,28 @@ final class SimProgram implements SimParticipant
     {
         clients.events.after(delayNs, () ->
         {
-            process = new SimProcess(client, clients, application, clock, () -> ++asked, random, () -> isAtEnd = true);
+            process = new SimProcess(this);
             if (isCalm)
             {
                 process.calm();
             }
         });
+    }
+
+    /** Numbers the requests of all of this program's processes, from 1. */
+    int nextNumber()
+    {
+        return ++lastNumber;
+    }
+
+    void trace(final String event)
+    {
+        application.onProcess(client, event);
+    }
+
+    void onFinished()
+    {
+        isAtEnd = true;
     }
 
     @Override
@@ -51,11 +67,11 @@ final class SimProgram implements SimParticipant
     }
 
     @Override
-    public void vanish()
+    public void crash()
     {
         if (process != null && process.isAlive())
         {
-            application.onProcess(client, "dies");
+            trace("dies");
             process.die();
             process = null;
             startAfter(random.exponential(clients.options.timing().leaderTimeoutNs()));

@@ -2,7 +2,6 @@
 package io.synod.simulator;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,18 +63,15 @@ final class SimRestores
         final long[] digests = Memberships.digests();
         for (final SimMember member : cluster.members)
         {
-            digests[member.memberId] = SimBirth.digestOf(member.memberId, member.birth.incarnation() + 1);
+            digests[member.memberId] = MemberOrigin.digestOf(member.memberId, member.origin.incarnation() + 1);
         }
         final DirectBuffer description = Memberships.describe(
             new Membership(summary.epoch(), first.voters(), first.learners(), first.quorum()), digests);
-        final List<SimBirth> births = new ArrayList<>();
-        for (final SimMember member : cluster.members)
-        {
-            births.add(new SimBirth(
-                member.memberId, member.birth.incarnation() + 1, description, Slot.NONE, backup));
-        }
+        final List<MemberOrigin> origins = cluster.members.stream()
+            .map(old -> new MemberOrigin(old.memberId, old.origin.incarnation() + 1, description, Slot.NONE, backup))
+            .toList();
         phase++;
-        cluster.replaceAll(births, summary.head().lastSlot(), new Group(description, Slot.NONE), 1 + phase / 2);
+        cluster.replaceAll(origins, summary.head().lastSlot(), new Group(description, Slot.NONE));
     }
 
     /** Returns null if the member's snapshot is corrupt. An operator would then ask another member. */

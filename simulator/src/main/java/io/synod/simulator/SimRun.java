@@ -22,9 +22,9 @@ public final class SimRun
     private static final int LEADER_TIMEOUTS_TO_LEAD = 4;
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
     static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
-    static final int LEADER_TIMEOUTS_OF_PEACE = 10;
+    static final int LEADER_TIMEOUTS_OF_STABILITY = 10;
     /** A member with a higher promise may be discovered late. The leader then campaigns again with a higher ballot. */
-    static final int MAX_ELECTIONS_IN_PEACE = 1;
+    static final int MAX_ELECTIONS_WHEN_STABLE = 1;
     /** A candidate with a hole must recover more than one window of slots, which is slow on these networks. */
     private static final double SLOTS_RECOVERED_IN_A_TIMEOUT = 4;
 
@@ -47,7 +47,7 @@ public final class SimRun
 
     private SimRun(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
-        this(new SimCluster(options, lines));
+        this(new SimCluster(options, null, lines));
         final FaultInjector injector = new FaultInjector(cluster);
         for (final Fault fault : FaultPlan.draw(options, isKept))
         {
@@ -133,22 +133,22 @@ public final class SimRun
 
     private void run()
     {
-        cluster.runUntil(options.safetyNs());
+        cluster.events.runUntil(options.safetyNs());
         final long core = healCore();
         final long healedNs = cluster.events.nowNs();
         awaitLeader(core, healedNs);
         converge(core, healedNs);
-        stayAtPeace(core);
-        makeRoom(core);
+        checkStability(core);
+        freeSpace(core);
         cluster.clients.checkEnd();
         // Pauses are among the other faults, which some runs leave out.
         if (options.otherFaults() > 0)
         {
-            new FullLeaderPhase(cluster, core).run();
+            final FinalPhases phases = new FinalPhases(cluster, core, random);
+            phases.fillLeadersDisks();
             awaitLeader(core, cluster.events.nowNs());
-            final PausePhases phases = new PausePhases(cluster, core, random);
-            phases.stalled();
-            phases.limp();
+            phases.pauseAll();
+            phases.killLeaderDuringPauses();
             awaitLeader(core, cluster.events.nowNs() + options.timing().leaderTimeoutNs());
         }
     }
@@ -165,7 +165,7 @@ public final class SimRun
         {
             core |= MemberSet.of(random.between(0, voters - 1));
         }
-        final long full = fullDisksBeside(core);
+        final long full = fullDisksOutside(core);
         cluster.network.calm(core | full);
         for (final SimMember member : cluster.members)
         {
@@ -175,7 +175,7 @@ public final class SimRun
             }
             else if (MemberSet.contains(full, member.memberId))
             {
-                member.mendAllButRoom();
+                member.mendExceptFullDisk();
             }
             else if (random.chance(0.5))
             {
@@ -191,19 +191,19 @@ public final class SimRun
     }
 
     /** The members outside the core that get good links but keep their full disks. One of them may be the leader. */
-    private long fullDisksBeside(final long core)
+    private long fullDisksOutside(final long core)
     {
         final long full = cluster.setOf(member -> member.disk.isFull() && !member.isDeadForGood());
         return full & ~core & ~options.disks().rotten();
     }
 
     /** Frees the full disks, and waits until their members have caught up. */
-    private void makeRoom(final long core)
+    private void freeSpace(final long core)
     {
-        final long full = fullDisksBeside(core);
+        final long full = fullDisksOutside(core);
         if (full != MemberSet.EMPTY)
         {
-            cluster.members.forEach(member -> member.disk.makeRoom());
+            cluster.members.forEach(member -> member.disk.freeSpace());
             converge(core | full, cluster.events.nowNs());
         }
     }
@@ -221,7 +221,7 @@ public final class SimRun
             {
                 throw new Violation("V1", cluster.describe(core));
             }
-            cluster.runUntil(cluster.events.nowNs() + options.timing().heartbeatIntervalNs());
+            cluster.events.runFor(options.timing().heartbeatIntervalNs());
         }
         isLeaderLate |= cluster.events.nowNs() > lateNs;
     }
@@ -249,18 +249,18 @@ public final class SimRun
     void converge(final long core, final long healedNs)
     {
         long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
-        long gained = progressOf(core);
+        long progress = progressOf(core);
         while (!isConverged(core))
         {
             if (cluster.events.nowNs() >= limitNs)
             {
                 throw new Violation("V2", cluster.describe(core));
             }
-            cluster.runUntil(cluster.events.nowNs() + options.timing().leaderTimeoutNs());
-            final long before = gained;
+            cluster.events.runFor(options.timing().leaderTimeoutNs());
+            final long before = progress;
             // Progress can decrease when a member leaves or is replaced.
-            gained = progressOf(core);
-            if (gained > before)
+            progress = progressOf(core);
+            if (progress > before)
             {
                 limitNs = cluster.events.nowNs() + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
             }
@@ -268,11 +268,11 @@ public final class SimRun
     }
 
     /** With stable links, checks that a leader in the core stays leader, and that one without a quorum steps down. */
-    private void stayAtPeace(final long core)
+    private void checkStability(final long core)
     {
         final long timeoutNs = options.timing().leaderTimeoutNs();
         // A link may still flap, and a member with a higher promise may still be discovered.
-        cluster.runUntil(cluster.events.nowNs() + LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
+        cluster.events.runFor(LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
         final boolean isLedByCore = cluster.membersOf(core).anyMatch(SimMember::leads);
         // A leader does not track session timeouts until it has decided an entry of its own.
         final boolean knowsSessions =
@@ -281,9 +281,9 @@ public final class SimRun
             .mapToLong(member -> member.replica().decidedThrough()).max().orElse(0);
         final long before = cluster.trace.elections();
         final long lostBefore = cluster.clients.sessionsLost();
-        cluster.runUntil(cluster.events.nowNs() + LEADER_TIMEOUTS_OF_PEACE * timeoutNs);
+        cluster.events.runFor(LEADER_TIMEOUTS_OF_STABILITY * timeoutNs);
         final long elections = cluster.trace.elections() - before;
-        if (isLedByCore && elections > MAX_ELECTIONS_IN_PEACE)
+        if (isLedByCore && elections > MAX_ELECTIONS_WHEN_STABLE)
         {
             throw new Violation("V4", elections + " elections though nothing fails; " + cluster.describe(core));
         }

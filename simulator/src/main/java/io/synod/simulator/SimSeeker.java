@@ -8,7 +8,6 @@ import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.client.StartFinder;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.StartFound;
 
 /** A client that looks up start positions, one after the other, and checks them against the decided log (I21). */
@@ -18,7 +17,6 @@ final class SimSeeker extends SimPolled
 
     private ClientCore core;
     private StartFinder finder;
-    private ReplyAdapter answers;
     /** The time that is being looked up, or {@link StartFound#END_OF_LOG}. */
     private long timeNs;
     private long decidedBefore;
@@ -30,16 +28,17 @@ final class SimSeeker extends SimPolled
     SimSeeker(final SimClients clients, final SimRandom random)
     {
         super(clients, random);
-        appear();
+        start();
         pollEvery(options.timing().heartbeatIntervalNs() / 2);
     }
 
-    private void appear()
+    @Override
+    void start()
     {
         links = clients.newLinks(random);
         core = ClientCore.withoutCommands(links, clients.times(), 0);
         finder = new StartFinder(core);
-        answers = links.answersTo(core);
+        links.deliverRepliesTo(core);
         ask();
     }
 
@@ -68,7 +67,7 @@ final class SimSeeker extends SimPolled
             return;
         }
         core.onTime(nowNs);
-        links.pollReplies(answers);
+        links.pollReplies();
         if (finder.isDone())
         {
             // If links lose single messages, a member can appear too old for this request, and the result is null.
@@ -113,21 +112,11 @@ final class SimSeeker extends SimPolled
         return isDone ? List.of() : super.linksTo(memberId);
     }
 
-    @Override
-    public void vanish()
-    {
-        if (!isDone)
-        {
-            links.vanish();
-            appear();
-        }
-    }
-
     /** Disconnects, so that this client does not occupy a connection that other clients need to finish. */
     @Override
     public void finish()
     {
         super.finish();
-        links.vanish();
+        links.crash();
     }
 }

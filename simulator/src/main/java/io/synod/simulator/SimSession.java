@@ -19,7 +19,6 @@ import io.synod.client.ClientCore;
 import io.synod.client.Members;
 import io.synod.failure.Reason;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.ReplyAdapter;
 
 /**
  * Sends a client's commands and queries through the production core, opening new sessions as needed. Reports each
@@ -58,8 +57,7 @@ final class SimSession implements AckHandler
     private final int client;
     private final SimLinks links;
     private final ClientListener listener;
-    private final ClientCore core;
-    private final ReplyAdapter answers;
+    final ClientCore core;
     /** The offered commands, indexed by request id. */
     private final List<Request> requests = new ArrayList<>();
     /** The numbers of the unanswered queries, by query id. */
@@ -96,7 +94,7 @@ final class SimSession implements AckHandler
         final int maxLength = clients.options.limits().maxCommandLength();
         core = new ClientCore(links, clients.times(), Members.NOBODY, WINDOW_REQUESTS,
             BitUtil.findNextPositivePowerOfTwo(4 * (maxLength + REQUEST_HEADER_LENGTH)), maxLength, seed);
-        answers = links.answersTo(core);
+        links.deliverRepliesTo(core);
     }
 
     private static byte[] copyOf(final DirectBuffer buffer, final int offset, final int length)
@@ -109,28 +107,17 @@ final class SimSession implements AckHandler
     void poll(final long nowNs)
     {
         core.onTime(nowNs, this, queryHandler);
-        links.pollReplies(answers);
+        links.pollReplies();
         if (core.sessionId() != sessionBefore)
         {
             sessionBefore = core.sessionId();
-            onSession();
+            final long base = outcomeThrough;
+            if (sessionBefore != 0)
+            {
+                listener.onSession(client, sessionBefore, place -> requests.get((int)(base + place) - 1).number);
+            }
         }
         core.work();
-    }
-
-    private void onSession()
-    {
-        if (sessionBefore != 0)
-        {
-            final long base = outcomeThrough;
-            listener.onSession(client, sessionBefore, place -> requests.get((int)(base + place) - 1).number);
-        }
-    }
-
-    /** Opens a session for {@link #submit} before there is a command. */
-    void wantReplies()
-    {
-        core.wantReplies();
     }
 
     /** Offers a command that needs only an acknowledgement. Returns false without a session or capacity. */
@@ -164,27 +151,11 @@ final class SimSession implements AckHandler
         }
     }
 
-    void work()
-    {
-        core.work();
-    }
-
-    /** Sends what was offered since the last poll. */
-    void flush()
-    {
-        core.flush();
-    }
-
     /** Requests that the session be closed, without waiting for a response. */
     void close()
     {
         core.closeSession();
         core.members().disconnect();
-    }
-
-    boolean isConnected()
-    {
-        return core.isConnected();
     }
 
     /** Number of commands that the client waits for. */
@@ -207,11 +178,6 @@ final class SimSession implements AckHandler
         queries.values().forEach(
             number -> listener.onNoAnswer(client, (int)(long)number, new SynodException(Reason.CLOSED, reason)));
         queries.clear();
-    }
-
-    Members members()
-    {
-        return core.members();
     }
 
     @Override
@@ -241,10 +207,10 @@ final class SimSession implements AckHandler
     private void end(final long requestId, final String reason)
     {
         final Request request = requests.get((int)requestId - 1);
-        final boolean isNews = request.wantsAnswer ? !request.isAnswered : !request.isAcknowledged;
+        final boolean isUnreported = request.wantsAnswer ? !request.isAnswered : !request.isAcknowledged;
         request.isAcknowledged = true;
         request.isAnswered = true;
-        if (isNews)
+        if (isUnreported)
         {
             listener.onNoAnswer(client, request.number, new UnknownOutcomeException(reason));
         }

@@ -38,21 +38,21 @@ final class SimSnapshots extends SimPart
 {
     private static final int BACKUP_PART = 1 << 12;
 
+    private final SimCluster cluster;
     private final int memberId;
     private final CrashPoint crashPoint;
     private final SnapshotDisk disk;
     private boolean isTruncating;
     private boolean isDead;
-    private int life;
+    private int starts;
     private long truncations;
     private long installs;
     private SnapshotInfo seenNewest;
     private final Entry probe = new Entry();
     private Replica replica;
     private SimJournal journal;
-    private RetentionManager keeper;
-    private SimReleases releases;
-    private SnapshotTransfer courier;
+    private RetentionManager retention;
+    private SnapshotTransfer transfer;
     private SnapshotAdapter adapter;
     private SnapshotStore store;
     private SnapshotMailbox mailbox;
@@ -60,9 +60,10 @@ final class SimSnapshots extends SimPart
     /** The limits that an operator has set while the member ran; null if there are none. */
     private RetentionSteps.Limits altered;
 
-    SimSnapshots(final int memberId, final SimOptions options, final EventQueue events, final CrashPoint crashPoint)
+    SimSnapshots(final SimCluster cluster, final int memberId, final CrashPoint crashPoint)
     {
-        super(options, events, new SimRandom(options.seed(), "snapshots" + memberId));
+        super(cluster.options, cluster.events, new SimRandom(cluster.options.seed(), "snapshots" + memberId));
+        this.cluster = cluster;
         this.memberId = memberId;
         this.crashPoint = crashPoint;
         // Half of the clusters with small disks start without a retention setting.
@@ -92,7 +93,7 @@ final class SimSnapshots extends SimPart
     LogState open()
     {
         isDead = false;
-        life++;
+        starts++;
         disk.time(events.nowNs());
         store = SnapshotStore.open(disk, options.disks().durability() == Durability.FLUSHED);
         store.reserve(options.disks().isLimited() ? 2L * options.disks().segmentLength() : 0);
@@ -112,15 +113,15 @@ final class SimSnapshots extends SimPart
         replica = newReplica;
         journal = newJournal;
         mailbox = new SnapshotMailbox();
-        keeper = new RetentionManager(
+        retention = new RetentionManager(
             new RetentionConfig(isTruncating ? options.disks().keptLength() : RetentionConfig.ALL, RetentionConfig.ALL,
                 options.disks().snapshotInterval(), options.disks().heldLength()),
             new RetentionManager.Parts(
-            replica, new Kept(), machine, store, mailbox, new SnapshotEncoder(identity, wire),
+            replica, new CheckedLog(), machine, store, mailbox, new SnapshotEncoder(identity, wire),
                 this::write, problem -> {}),
             options.timing().leaderTimeoutNs());
-        courier = new SnapshotTransfer(store, mailbox, machine != null, problem -> {});
-        adapter = new SnapshotAdapter(identity, keeper.inbox());
+        transfer = new SnapshotTransfer(store, mailbox, machine != null, problem -> {});
+        adapter = new SnapshotAdapter(identity, retention.inbox());
         if (isAltered())
         {
             alter(altered);
@@ -131,7 +132,7 @@ final class SimSnapshots extends SimPart
     void alter(final RetentionSteps.Limits limits)
     {
         altered = limits;
-        keeper.retain(new RetentionConfig(limits.bytes(), limits.ageNs(), options.disks().snapshotInterval(),
+        retention.retain(new RetentionConfig(limits.bytes(), limits.ageNs(), options.disks().snapshotInterval(),
             options.disks().heldLength()), limits.maxBytes());
     }
 
@@ -176,10 +177,10 @@ final class SimSnapshots extends SimPart
     /** Simulates the thread that writes a snapshot: the job runs after a delay, unless the process crashes first. */
     private void write(final Runnable job)
     {
-        final int mine = life;
+        final int startId = starts;
         events.after(random.exponential(options.timing().heartbeatIntervalNs()), () ->
         {
-            if (mine == life && !isDead)
+            if (startId == starts && !isDead)
             {
                 try
                 {
@@ -201,15 +202,10 @@ final class SimSnapshots extends SimPart
         return isNew;
     }
 
-    void releases(final SimReleases ofAll)
-    {
-        releases = ofAll;
-    }
-
     /** This member's application releases the commands up to this sequence. */
     void release(final long throughSequence)
     {
-        keeper.release(throughSequence);
+        retention.release(throughSequence);
     }
 
     void onFrame(final DirectBuffer frame, final int length)
@@ -240,18 +236,18 @@ final class SimSnapshots extends SimPart
             store.makeReserve();
             damageNewest();
         }
-        return keeper.work(nowNs) + courier.work(nowNs) + (isAltered() ? workAsSyncer() : 0);
+        return retention.work(nowNs) + transfer.work(nowNs) + (isAltered() ? workAsSyncer() : 0);
     }
 
     /** Does the work of the syncer thread, which keeps running while the replica sleeps and wakes it after any work. */
     private int workAsSyncer()
     {
-        return journal.mapped().syncer().makeSegment(events.nowNs());
+        return journal.mapped.syncer().makeSegment(events.nowNs());
     }
 
     long restNs()
     {
-        return keeper.restNs();
+        return retention.restNs();
     }
 
     /** Sometimes corrupts a new snapshot. At most one snapshot is corrupt at a time. */
@@ -267,11 +263,6 @@ final class SimSnapshots extends SimPart
         {
             disk.flip(nameOf(newest), (int)newest.length() / 2, 1);
         }
-    }
-
-    private boolean isDamaged(final SnapshotInfo info)
-    {
-        return disk.isFlipped(nameOf(info));
     }
 
     private static String nameOf(final SnapshotInfo info)
@@ -309,7 +300,7 @@ final class SimSnapshots extends SimPart
     }
 
     /** The journal as the retention code sees it. Checks that only slots covered by snapshots are truncated. */
-    private final class Kept implements TruncatableLog
+    private final class CheckedLog implements TruncatableLog
     {
         @Override
         public long tailPosition()
@@ -320,38 +311,38 @@ final class SimSnapshots extends SimPart
         @Override
         public long durablePosition()
         {
-            return journal.mapped().durablePosition();
+            return journal.mapped.durablePosition();
         }
 
         @Override
         public long firstPosition()
         {
-            return journal.mapped().firstPositionKept();
+            return journal.mapped.firstPositionKept();
         }
 
         @Override
         public int segmentLength()
         {
-            return journal.mapped().segmentLength();
+            return journal.mapped.segmentLength();
         }
 
         @Override
         public long appendedBytes()
         {
-            return journal.mapped().appendedBytes();
+            return journal.mapped.appendedBytes();
         }
 
         @Override
         public long positionKeeping(final long bytes)
         {
             // Unless limits were altered, padding counts as log data, because the pinned seeds depend on that.
-            return isAltered() ? journal.mapped().positionKeeping(bytes) : tailPosition() - bytes;
+            return isAltered() ? journal.mapped.positionKeeping(bytes) : tailPosition() - bytes;
         }
 
         @Override
         public long positionOf(final long slot)
         {
-            return journal.mapped().positionOf(slot);
+            return journal.mapped.positionOf(slot);
         }
 
         @Override
@@ -364,25 +355,25 @@ final class SimSnapshots extends SimPart
         public void dropThrough(final long slot)
         {
             final long next = positionOf(slot + 1);
-            truncating(() -> journal.dropThrough(slot), next == 0 ? Long.MAX_VALUE : next);
+            truncateAndCheck(() -> journal.dropThrough(slot), next == 0 ? Long.MAX_VALUE : next);
         }
 
         @Override
         public boolean hasDroppedRecords()
         {
-            return journal.mapped().hasDroppedRecords();
+            return journal.mapped.hasDroppedRecords();
         }
 
         @Override
         public void closeFileWithDroppedRecords()
         {
-            journal.mapped().closeFileWithDroppedRecords();
+            journal.mapped.closeFileWithDroppedRecords();
         }
 
         @Override
         public void eraseTruncated()
         {
-            journal.mapped().eraseTruncated();
+            journal.mapped.eraseTruncated();
         }
 
         @Override
@@ -394,7 +385,7 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionFrom(final long timeNs)
         {
-            return journal.mapped().positionFrom(timeNs);
+            return journal.mapped.positionFrom(timeNs);
         }
 
         @Override
@@ -406,28 +397,28 @@ final class SimSnapshots extends SimPart
         @Override
         public boolean isTruncatable(final long throughSlot, final long neededPosition)
         {
-            return journal.isTruncatable(throughSlot, neededPosition);
+            return journal.mapped.isTruncatable(throughSlot, neededPosition);
         }
 
         @Override
         public boolean isOutOfRoom()
         {
-            return journal.isOutOfRoom();
+            return journal.mapped.syncer().isOutOfRoom();
         }
 
         @Override
         public void leave(final long bytes)
         {
-            journal.leave(bytes);
+            journal.mapped.syncer().leave(bytes);
         }
 
         @Override
         public boolean truncate(final long throughSlot, final long neededPosition)
         {
-            return truncating(() -> journal.truncate(throughSlot, neededPosition), neededPosition);
+            return truncateAndCheck(() -> journal.truncate(throughSlot, neededPosition), neededPosition);
         }
 
-        private boolean truncating(final Runnable truncation, final long neededPosition)
+        private boolean truncateAndCheck(final Runnable truncation, final long neededPosition)
         {
             final long keptFrom =
                 isAltered() ? RetentionSteps.firstSlotNeeded(altered, replica, journal) : Long.MAX_VALUE;
@@ -437,7 +428,7 @@ final class SimSnapshots extends SimPart
             final long positionBefore = firstPosition();
             truncation.run();
             final boolean isCutToCap = isAltered() && firstPosition() > positionBefore &&
-                RetentionSteps.isCutToCap(altered, journal.mapped());
+                RetentionSteps.isCutToCap(altered, journal.mapped);
             Violation.check(journal.firstSlotKept() <= keptFrom || isCutToCap, "E1",
                 "truncated what the retention keeps", memberId, keptFrom, journal.firstSlotKept());
             Violation.check(journal.firstSlotKept() == before || isCovered(wasFull || isAltered()),
@@ -445,7 +436,7 @@ final class SimSnapshots extends SimPart
             checkPositions(neededPosition, sequenceBefore);
             Violation.check(
                 journal.firstSlotKept() == before || options.disks().keptLength() != Long.MAX_VALUE ||
-                    firstSequence() - 1 <= releases.releasedByAll(replica.view().group()),
+                    firstSequence() - 1 <= cluster.clients.releases.releasedByAll(replica.view().group()),
                 "I16", "truncated what an application needs", memberId, firstSequence());
             truncations += journal.firstSlotKept() > before ? 1 : 0;
             return journal.firstSlotKept() > before;
@@ -461,7 +452,7 @@ final class SimSnapshots extends SimPart
             final long truncatedThrough = journal.firstSlotKept() - 1;
             return snapshots.size() >= 2 && snapshots.get(1).head().slot() >= truncatedThrough ||
                 wasFull && !snapshots.isEmpty() && snapshots.get(0).head().slot() >= truncatedThrough &&
-                    !isDamaged(snapshots.get(0));
+                    !disk.isFlipped(nameOf(snapshots.get(0)));
         }
 
         private long firstSequence()

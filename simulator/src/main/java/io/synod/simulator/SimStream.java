@@ -13,7 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SimStream
 {
     /** A frame in flight. A spoilt frame has corrupted bytes. */
-    record Frame(long arrivesNs, DirectBuffer bytes, boolean isSpoilt)
+    record Frame(long arrivesNs, DirectBuffer bytes, boolean isCorrupted)
     {
     }
 
@@ -46,7 +46,7 @@ final class SimStream
     }
 
     /** Inserts a corrupted copy of the last frame before that frame. */
-    void spoil(final SimRandom random)
+    void corrupt(final SimRandom random)
     {
         final Frame good = inFlight.removeLast();
         final byte[] bytes = new byte[random.chance(0.2) ?

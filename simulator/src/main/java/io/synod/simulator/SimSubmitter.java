@@ -7,7 +7,7 @@ import java.util.List;
 final class SimSubmitter extends SimUser
 {
     /** The probability that the client sends a burst of commands and then stops polling for a while. */
-    private static final double IS_DEAF = 0.1;
+    private static final double BURST_CHANCE = 0.1;
 
     private final List<byte[]> commands;
     private int offered;
@@ -19,31 +19,31 @@ final class SimSubmitter extends SimUser
     {
         super(client, clients, application, commands.size());
         this.commands = commands;
-        appear();
+        start();
     }
 
     @Override
-    void appear()
+    void start()
     {
         connect();
         window = random.pick(1, 2, SimSession.WINDOW_REQUESTS, SimSession.WINDOW_REQUESTS);
         session = new SimSession(client, clients, links, random.nextLong(), application);
-        session.wantReplies();
+        session.core.wantReplies();
     }
 
     @Override
     void poll(final long nowNs)
     {
         session.poll(nowNs);
-        final boolean isDeaf = hasFaults() && random.chance(IS_DEAF);
+        final boolean isBurst = hasFaults() && random.chance(BURST_CHANCE);
         final int before = offered;
-        while (offered < commands.size() && session.isConnected() && session.waiting() < window &&
-            (isDeaf && offered > before || tryBegin()) && offer())
+        while (offered < commands.size() && session.core.isConnected() && session.waiting() < window &&
+            (isBurst && offered > before || tryBegin()) && offer())
         {
             offered++;
         }
-        session.flush();
-        if (isDeaf && offered > before)
+        session.core.flush();
+        if (isBurst && offered > before)
         {
             // The member that leads when the client resumes must have the answers.
             pause(random.exponential(2 * options.timing().leaderTimeoutNs()));

@@ -2,14 +2,14 @@
 package io.synod.simulator;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.client.SubscriberCore;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.CommandsAdapter;
-import io.synod.transport.client.ReplyAdapter;
 
 /**
  * A subscribing client: the production subscriber core, polled at intervals with varying limits. It begins at the start
@@ -18,100 +18,93 @@ import io.synod.transport.client.ReplyAdapter;
  */
 final class SimSubscriber extends SimPolled implements CommandHandler
 {
-    private static final int LAST_ROOM = 32;
+    private static final int FINAL_POLL_LIMIT = 32;
 
     private final int subscriberId;
-    private final int maxRoom;
+    private final int maxPollLimit;
     /** Null if the subscriber has no name. */
-    private final SimPlace place;
+    private final SimPositionSaver saver;
     /** Null until a named subscriber has looked up its position. */
     private SubscriberCore core;
-    private ReplyAdapter answers;
-    private CommandsAdapter commands;
     private long expected;
 
     SimSubscriber(final int subscriberId, final SimClients clients, final SimRandom random)
     {
         super(clients, random);
         this.subscriberId = subscriberId;
-        maxRoom = random.pick(1, 4, 100);
+        maxPollLimit = random.pick(1, 4, 100);
         // A named subscriber needs a second connection.
         final ClientOptions all = options.clients();
-        final boolean hasRoom = all.maxConnections() >= all.appenders() + 2 * all.subscribers();
-        place = hasRoom && random.chance(0.5) ?
-            new SimPlace("subscriber" + subscriberId, clients, random) : null;
-        appear();
+        final boolean hasSpareConnections = all.maxConnections() >= all.appenders() + 2 * all.subscribers();
+        saver = hasSpareConnections && random.chance(0.5) ?
+            new SimPositionSaver("subscriber" + subscriberId, clients, random) : null;
+        start();
         pollEvery(options.timing().heartbeatIntervalNs());
     }
 
-    private void appear()
+    @Override
+    void start()
     {
-        if (place != null)
+        if (saver != null)
         {
             core = null;
             links = null;
             expected = 0;
-            place.appear();
+            saver.start();
             return;
         }
         final long inOrder = clients.order.commandCount();
-        appear(random.chance(0.6) ? 1 : random.between(1, inOrder + 20));
+        start(random.chance(0.6) ? 1 : random.between(1, inOrder + 20));
     }
 
-    private void appear(final long fromSequence)
+    private void start(final long fromSequence)
     {
         expected = fromSequence;
         links = clients.newLinks(random);
         core = new SubscriberCore(
             links, clients.times(), expected, this, random.between(0, options.memberCount() - 1));
-        answers = links.answersTo(core);
-        commands = links.commandsTo(core);
+        links.deliverRepliesTo(core);
+        links.deliverCommandsTo(core);
     }
 
     @Override
-    public void vanish()
+    public void crash()
     {
         if (!isDone)
         {
-            vanishLinks();
-            appear();
+            allLinks().forEach(SimLinks::crash);
+            start();
         }
+    }
+
+    /** The links of the subscription and of the saved position, as far as they exist. */
+    private Stream<SimLinks> allLinks()
+    {
+        return Stream.of(links, saver == null ? null : saver.links()).filter(Objects::nonNull);
     }
 
     /** Restarts the subscriber, because a restore loses what was read or saved after the backup. */
     void restore()
     {
-        if (place != null)
+        if (saver != null)
         {
-            place.restore();
+            saver.restore();
         }
-        vanish();
-    }
-
-    private void vanishLinks()
-    {
-        if (core != null)
-        {
-            links.vanish();
-        }
-        if (place != null)
-        {
-            place.links().vanish();
-        }
+        crash();
     }
 
     boolean isNamed()
     {
-        return place != null;
+        return saver != null;
     }
 
     @Override
     public void finish()
     {
         super.finish();
-        if (place != null)
+        if (saver != null)
         {
-            place.links().calm();
+            saver.links().calm();
         }
     }
 
@@ -129,22 +122,22 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     @Override
     public List<SimLink> linksTo(final int memberId)
     {
-        final SimLinks struck = core == null || place != null && random.chance(0.5) ? place.links() : links;
-        return List.of(struck.link(memberId));
+        final SimLinks affected = core == null || saver != null && random.chance(0.5) ? saver.links() : links;
+        return List.of(affected.link(memberId));
     }
 
     @Override
     void poll(final long nowNs)
     {
-        if (place != null)
+        if (saver != null)
         {
-            place.poll(nowNs, expected);
+            saver.poll(nowNs, expected);
         }
         if (core == null)
         {
-            if (place.position() > 0)
+            if (saver.position() > 0)
             {
-                appear(place.position());
+                start(saver.position());
             }
             return;
         }
@@ -153,12 +146,12 @@ final class SimSubscriber extends SimPolled implements CommandHandler
             Violation.check(core.firstSequence() > expected, "I9", "a subscriber is told wrongly what is truncated",
                 subscriberId, expected, core.firstSequence());
             final long first = core.firstSequence();
-            links.vanish();
-            appear(first);
+            links.crash();
+            start(first);
         }
-        core.onTime(nowNs, isDone ? LAST_ROOM : random.between(0, maxRoom));
-        links.pollReplies(answers);
-        links.pollCommands(commands);
+        core.onTime(nowNs, isDone ? FINAL_POLL_LIMIT : random.between(0, maxPollLimit));
+        links.pollReplies();
+        links.pollCommands();
         core.work();
         Violation.check(core.nextSequence() == expected, "I9", "a subscriber counts otherwise", subscriberId,
             core.nextSequence(), expected);

@@ -26,11 +26,6 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
         this.periodNs = periodNs;
     }
 
-    long dueNs()
-    {
-        return dueNs;
-    }
-
     @Override
     public void run()
     {
@@ -40,7 +35,7 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
         }
         else if (runAndReset())
         {
-            dueNs = periodNs > 0 ? dueNs + periodNs : executor.nowNs() - periodNs;
+            dueNs = periodNs > 0 ? dueNs + periodNs : executor.process.nowNs() - periodNs;
             executor.repeat(this);
         }
     }
@@ -83,7 +78,7 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
     @Override
     public long getDelay(final TimeUnit unit)
     {
-        return unit.convert(dueNs - executor.nowNs(), TimeUnit.NANOSECONDS);
+        return unit.convert(dueNs - executor.process.nowNs(), TimeUnit.NANOSECONDS);
     }
 
     @Override

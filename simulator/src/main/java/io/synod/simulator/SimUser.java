@@ -54,24 +54,21 @@ abstract class SimUser extends SimPolled
     /** Whether all requests have been sent and answered. */
     abstract boolean isAtEnd();
 
-    /** Begins a new session over new links. */
-    abstract void appear();
-
     @Override
-    public final void vanish()
+    public final void crash()
     {
         if (!isAtEnd())
         {
-            links.vanish();
+            links.crash();
             final SimSession lost = session;
-            appear();
+            start();
             lost.loseAll("the client has died");
         }
     }
 
     String describe()
     {
-        return "client " + client + links.describe(session.members());
+        return "client " + client + links.describe(session.core.members());
     }
 
     /** Creates new links to the members. They are reliable if the fault phase is over. */

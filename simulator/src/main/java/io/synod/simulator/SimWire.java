@@ -17,10 +17,18 @@ record SimWire(int memberId, SimNetwork network, Trace trace) implements FrameSi
         final int bodyOffset,
         final int bodyLength)
     {
-        final byte[] frame = new byte[headLength + bodyLength];
-        head.getBytes(0, frame, 0, headLength);
-        body.getBytes(bodyOffset, frame, headLength, bodyLength);
+        final byte[] frame = join(head, headLength, body, bodyOffset, bodyLength);
         trace.frame(memberId, to, frame);
         return network.send(memberId, to, frame);
+    }
+
+    /** Copies the two parts of a frame into one array. */
+    static byte[] join(
+        final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
+    {
+        final byte[] frame = new byte[headLength + length];
+        head.getBytes(0, frame, 0, headLength);
+        body.getBytes(offset, frame, headLength, length);
+        return frame;
     }
 }

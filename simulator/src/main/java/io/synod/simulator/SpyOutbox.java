@@ -69,7 +69,7 @@ record SpyOutbox(
         crashPoint.onCall();
         trace.sendAccepted(memberId, ballot, acceptedThrough);
         checker.onSendAccepted(ballot, acceptedThrough);
-        checker.onVouched(ballot, acceptedThrough, journal);
+        checker.checkReadable(ballot, acceptedThrough, journal);
         return outbox.sendAccepted(to, ballot, acceptedThrough);
     }
 

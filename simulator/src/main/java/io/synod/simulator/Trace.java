@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 
 import org.agrona.collections.Long2LongHashMap;
 
-import io.synod.annotation.Internal;
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.PromisePart;
@@ -23,8 +22,7 @@ import io.synod.replica.ReplicaView;
  * it is reported. Names in capitals are faults. The first line, Options, lists members and quorums. The fields are
  * described in {@code docs/internals/simulator.md}.
  */
-@Internal
-public final class Trace
+final class Trace
 {
     private static final long PRIME = 0x100000001b3L;
 
@@ -42,7 +40,7 @@ public final class Trace
     }
 
     /** The FNV-1a hash of every step and every frame. */
-    public long digest()
+    long digest()
     {
         return digest;
     }
@@ -168,7 +166,7 @@ public final class Trace
     }
 
     /** Whether the record is a leader's own new proposal, rather than an entry that it accepts or recovers. */
-    private static boolean isProposal(final int memberId, final MemoryRecord record)
+    static boolean isProposal(final int memberId, final MemoryRecord record)
     {
         return record.originBallot() == record.ballot() && Ballot.memberId(record.ballot()) == memberId;
     }
@@ -197,13 +195,8 @@ public final class Trace
         {
             return;
         }
-        final StringBuilder line = new StringBuilder("{\"t\":")
-            .append(events.nowNs())
-            .append(",\"m\":")
-            .append(memberId)
-            .append(",\"a\":\"")
-            .append(action)
-            .append('"');
+        final StringBuilder line =
+            new StringBuilder("{\"t\":" + events.nowNs() + ",\"m\":" + memberId + ",\"a\":\"" + action + '"');
         for (int i = 0; i < fields.length; i += 2)
         {
             line.append(",\"").append(fields[i]).append("\":").append(fields[i + 1]);

@@ -213,33 +213,29 @@ public final class WholeNodes
     /**
      * Heals the nodes, and runs until every log is in its place and the main log's clients are served.
      *
-     * @param lackOfClients returns what the caller's clients still wait for, or null.
+     * @param pendingOfClients returns what the caller's clients still wait for, or null.
      */
-    public void settle(final Supplier<String> lackOfClients)
+    public void settle(final Supplier<String> pendingOfClients)
     {
         heal();
         final long limitNs = events.nowNs() + HEALING_NS;
-        final Supplier<String> anyLack = () -> Objects.requireNonNullElseGet(lackOfClients.get(), this::lack);
-        for (String lack = anyLack.get(); !lack.isEmpty(); lack = anyLack.get())
+        final Supplier<String> anyPending = () -> Objects.requireNonNullElseGet(pendingOfClients.get(), this::pending);
+        for (String pending = anyPending.get(); !pending.isEmpty(); pending = anyPending.get())
         {
-            Violation.check(events.nowNs() < limitNs, "V2", lack + "; nodes " + membership());
-            pass(SECOND_NS / 4);
+            Violation.check(events.nowNs() < limitNs, "V2", pending + "; nodes " + membership());
+            events.runFor(SECOND_NS / 4);
         }
         log(MAIN_LOG).clients.checkEnd();
     }
 
-    void pass(final long durationNs)
+    /** Creates a client of a log that runs outside the nodes, and never pauses or crashes. */
+    LogClient connect(final int logId)
     {
-        final long limitNs = events.nowNs() + durationNs;
-        boolean continues = true;
-        while (continues)
-        {
-            continues = events.step(limitNs);
-        }
+        return new LogClient(this, logId, OUTSIDE, events::after);
     }
 
     /** Describes what the healed nodes have yet to achieve; empty if they have settled. */
-    private String lack()
+    private String pending()
     {
         if (operator.isBusy || checker.entries.isEmpty())
         {

@@ -44,16 +44,16 @@ public final class WideAreaRun
     private final SimCluster cluster;
     private final SimPipes pipes;
     private final SimRandom random;
-    private final long everybody;
+    private final long allMembers;
     private long ballot;
 
     private WideAreaRun(final long seed, final Consumer<String> lines)
     {
         options = options(seed);
-        cluster = new SimCluster(options, lines);
+        cluster = new SimCluster(options, null, lines);
         pipes = cluster.network.usePipes(id -> cluster.member(id).replica().role() == Role.CANDIDATE);
         random = new SimRandom(seed, "wide area");
-        everybody = options.membership().members();
+        allMembers = options.membership().members();
     }
 
     public static SimReport run(final long seed)
@@ -127,10 +127,10 @@ public final class WideAreaRun
     /** Restarts one member. The load continues while the member is down, and while it begins to catch up. */
     private void restartOne()
     {
-        final SimMember away = cluster.member(random.between(0, options.memberCount() - 1));
-        away.crash(3 * SECOND);
-        cluster.events.after(3 * SECOND, () -> pipes.ledger(away.memberId).onRestart(away.replica().decidedThrough()));
-        if (away.memberId == Ballot.memberId(ballot))
+        final SimMember member = cluster.member(random.between(0, options.memberCount() - 1));
+        member.crash(3 * SECOND);
+        cluster.events.after(3 * SECOND, () -> pipes.ledger(member.memberId).onRestart(member.replica().decidedThrough()));
+        if (member.memberId == Ballot.memberId(ballot))
         {
             awaitLeader();
         }
@@ -139,7 +139,7 @@ public final class WideAreaRun
         final long missingBytes = cluster.clients.offeredBytes + BYTES_PER_SLOT * cluster.order.slotCount();
         keepLeaderUntil("V9", 5 * SECOND + missingBytes * CATCH_UP_NS_PER_BYTE, () ->
             cluster.clients.isSatisfied() &&
-            cluster.members.stream().mapToLong(member -> member.replica().decidedThrough()).distinct().count() == 1);
+            cluster.members.stream().mapToLong(each -> each.replica().decidedThrough()).distinct().count() == 1);
     }
 
     /** Waits until all follow one leader: on long links, a second candidate may start before it hears of the first. */
@@ -150,7 +150,7 @@ public final class WideAreaRun
         do
         {
             Violation.check(cluster.trace.elections() <= maxElections, "V14", "leaders keep deposing each other");
-            Violation.check(cluster.events.nowNs() < limitNs, "V1", cluster.describe(everybody));
+            Violation.check(cluster.events.nowNs() < limitNs, "V1", cluster.describe(allMembers));
             pass(TIMING.heartbeatIntervalNs());
             ballot = cluster.leader().map(member -> member.replica().leaderBallot()).orElse(Ballot.NONE);
         }
@@ -176,7 +176,7 @@ public final class WideAreaRun
         {
             if (cluster.events.nowNs() >= limitNs)
             {
-                throw new Violation(rule, cluster.describe(everybody));
+                throw new Violation(rule, cluster.describe(allMembers));
             }
             pass(TIMING.heartbeatIntervalNs());
             final long promised = greatestPromise();
@@ -187,7 +187,7 @@ public final class WideAreaRun
             }
             else if (promised > ballot || !cluster.member(leader).leads())
             {
-                throw new Violation("V7", "a leader on working links is deposed; " + cluster.describe(everybody));
+                throw new Violation("V7", "a leader on working links is deposed; " + cluster.describe(allMembers));
             }
         }
     }
@@ -219,7 +219,7 @@ public final class WideAreaRun
 
     private void pass(final long durationNs)
     {
-        cluster.runUntil(cluster.events.nowNs() + durationNs);
+        cluster.events.runFor(durationNs);
         cluster.members.stream().filter(member -> member.replica().view().hasHole())
             .forEach(member -> pipes.ledger(member.memberId).onHole());
     }

@@ -33,7 +33,7 @@ public final class ZonesRun
     private static final long SECOND_NS = WholeNodes.SECOND_NS;
     private static final long FAULTS_NS = 12 * SECOND_NS;
     private static final long OUTAGE_NS = 60 * SECOND_NS;
-    private static final long LOOK_NS = SECOND_NS / 50;
+    private static final long CHECK_INTERVAL_NS = SECOND_NS / 50;
     private static final int ZONES = 3;
 
     private final WholeNodes whole;
@@ -86,8 +86,8 @@ public final class ZonesRun
         {
             whole.events.after(random.between(0, FAULTS_NS - 1), whole.operator::act);
         }
-        whole.pass(FAULTS_NS);
-        whole.settle(this::lack);
+        whole.events.runFor(FAULTS_NS);
+        whole.settle(this::pending);
         checkWarnings();
         loseZone("zone" + random.between(0, ZONES - 1));
     }
@@ -102,7 +102,7 @@ public final class ZonesRun
     /** Checks rule Z1: moving a replica never concentrates a log in one zone. */
     private void watchPlacements()
     {
-        whole.events.after(LOOK_NS, this::watchPlacements);
+        whole.events.after(CHECK_INTERVAL_NS, this::watchPlacements);
         for (final CatalogEntry entry : logs())
         {
             final CatalogEntry before = seen.put(entry.id(), entry);
@@ -113,13 +113,13 @@ public final class ZonesRun
         }
     }
 
-    private String lack()
+    private String pending()
     {
         final long voters = whole.membership().voters();
         for (final CatalogEntry entry : logs())
         {
             final long placed = entry.wanted().voters();
-            if (!survivesEachZone(placed) && someSurvive(voters, MemberSet.size(placed)))
+            if (!survivesEachZone(placed) && hasSafePlacement(voters, MemberSet.size(placed)))
             {
                 return "a zone has the majority of " + entry;
             }
@@ -130,7 +130,7 @@ public final class ZonesRun
                 return "another node should lead " + entry;
             }
         }
-        return users.stream().map(AlteringUser::lack).filter(Objects::nonNull).findFirst()
+        return users.stream().map(AlteringUser::pending).filter(Objects::nonNull).findFirst()
             .orElseGet(this::unreportedZone);
     }
 
@@ -158,7 +158,7 @@ public final class ZonesRun
         nodesIn(lost).forEach(node -> whole.nodes.all.get(node.id).shutDown());
         for (final CatalogEntry entry : logs())
         {
-            if (someSurvive(voters, MemberSet.size(entry.wanted().voters())))
+            if (hasSafePlacement(voters, MemberSet.size(entry.wanted().voters())))
             {
                 final AlteringUser user = users.stream().filter(one -> one.name.equals(entry.name())).findFirst()
                     .orElseThrow();
@@ -173,13 +173,13 @@ public final class ZonesRun
         }
     }
 
-    private void await(final String rule, final Supplier<String> lack)
+    private void await(final String rule, final Supplier<String> pending)
     {
         final long limitNs = whole.events.nowNs() + OUTAGE_NS;
-        for (String lacking = lack.get(); lacking != null; lacking = lack.get())
+        for (String reason = pending.get(); reason != null; reason = pending.get())
         {
-            Violation.check(whole.events.nowNs() < limitNs, rule, lacking);
-            whole.pass(SECOND_NS / 4);
+            Violation.check(whole.events.nowNs() < limitNs, rule, reason);
+            whole.events.runFor(SECOND_NS / 4);
         }
     }
 
@@ -211,7 +211,7 @@ public final class ZonesRun
     }
 
     /** Tries all placements, so that the check does not share the planner's reasoning. */
-    private boolean someSurvive(final long nodes, final int replicas)
+    private boolean hasSafePlacement(final long nodes, final int replicas)
     {
         return LongStream.rangeClosed(1, nodes)
             .anyMatch(set -> (set & ~nodes) == 0 && MemberSet.size(set) == replicas && survivesEachZone(set));

@@ -40,7 +40,8 @@ final class ElectionLab
         cluster = new SimCluster(new SimOptions(
             seed, new Membership(1, (1L << n) - 1, 0, quorum), TIMING, LIMITS, 0, 0, 0, 0, MS, 0, MS / 2,
             new ClientOptions(1, 20 * MS, 2, 0, 4 * TIMING.leaderTimeoutNs(), 64, 1024, 64, 0, 0), 0, 0, 0, 0, 1, 0,
-            new DiskOptions(1 << 14, Durability.FLUSHED, 0, 0, Long.MAX_VALUE, 1 << 14, Long.MAX_VALUE), false), null);
+            new DiskOptions(1 << 14, Durability.FLUSHED, 0, 0, Long.MAX_VALUE, 1 << 14, Long.MAX_VALUE), false),
+            null, null);
         run(SETTLE_TIMEOUTS);
     }
 
@@ -56,7 +57,7 @@ final class ElectionLab
 
     void run(final double timeouts)
     {
-        cluster.runUntil(cluster.events.nowNs() + (long)(timeouts * TIMING.leaderTimeoutNs()));
+        cluster.events.runFor((long)(timeouts * TIMING.leaderTimeoutNs()));
     }
 
     /** The member that leads and can in truth decide. */
@@ -95,7 +96,7 @@ final class ElectionLab
         int standing = leader();
         while (cluster.events.nowNs() < endNs)
         {
-            cluster.runUntil(cluster.events.nowNs() + SAMPLE_NS);
+            cluster.events.runFor(SAMPLE_NS);
             final int now = leader();
             if (now != standing)
             {

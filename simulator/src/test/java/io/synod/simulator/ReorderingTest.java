@@ -22,18 +22,18 @@ class ReorderingTest
     void aRestartedMemberCatchesUpWhileTheLogGrows(final int fetchSlots)
     {
         // given
-        final SimCluster cluster = new SimCluster(options(fetchSlots), null);
+        final SimCluster cluster = new SimCluster(options(fetchSlots), null, null);
         cluster.network.measure();
         cluster.network.calm(cluster.options.membership().members());
-        cluster.runUntil(1000 * MS);
+        cluster.events.runUntil(1000 * MS);
         final SimMember leader = cluster.leader().orElseThrow();
         final SimMember away = cluster.member((leader.memberId + 1) % 3);
 
         // when
         away.crash(2000 * MS);
-        cluster.runUntil(3000 * MS);
+        cluster.events.runUntil(3000 * MS);
         final long missed = leader.replica().decidedThrough() - away.replica().decidedThrough();
-        cluster.runUntil(3600 * MS);
+        cluster.events.runUntil(3600 * MS);
 
         // then
         final long lag = leader.replica().decidedThrough() - away.replica().decidedThrough();

@@ -118,13 +118,10 @@ public final class ChosenLog
         return changes.get(i);
     }
 
-    /** Records that a member has durably accepted a value as part of its chain. */
-    public void onVote(final int memberId, final long ballot, final long slot, final long originBallot)
-    {
-        onVote(memberId, 0, ballot, slot, originBallot);
-    }
-
-    /** Records a vote of a member that may have replaced an earlier member with the same id. */
+    /**
+     * Records that a member has durably accepted a value. {@code digest} distinguishes the member from earlier ones
+     * with the same id; 0 matches any.
+     */
     public void onVote(
         final int memberId, final long digest, final long ballot, final long slot, final long originBallot)
     {

@@ -23,7 +23,6 @@ final class DurableMirror
 
     private final int memberId;
     private final Votes votes;
-    private final Long2LongHashMap origins = new Long2LongHashMap(Ballot.NONE);
     private final Long2LongHashMap acceptedAt = new Long2LongHashMap(0);
     private final Map<Long, Long> staged = new HashMap<>();
     private long promisedBallot;
@@ -52,7 +51,6 @@ final class DurableMirror
             case ACCEPT, RE_ACCEPT -> onAccept(record);
             case DECIDED_ENTRY ->
             {
-                origins.put(record.slot(), record.originBallot());
                 skipThrough(record.slot());
             }
             case SNAPSHOT -> onSnapshot(record.slot());
@@ -121,7 +119,6 @@ final class DurableMirror
     private void accept(final long slot, final long originBallot)
     {
         acceptedThrough = Math.max(acceptedThrough, slot);
-        origins.put(slot, originBallot);
         acceptedAt.put(chainBallot, Math.max(slot, acceptedAt.get(chainBallot)));
         votes.onVote(memberId, chainBallot, slot, originBallot);
     }

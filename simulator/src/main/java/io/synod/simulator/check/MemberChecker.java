@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.check;
 
+import java.util.function.BiConsumer;
+
 import org.agrona.collections.Long2LongHashMap;
 
 import io.synod.memory.MemoryJournal;
@@ -15,16 +17,11 @@ import io.synod.replica.ReplicaView;
 /** Checks one member, across all its restarts. */
 public final class MemberChecker
 {
-    /** Notified when a member becomes leader. */
-    public interface LeadListener
-    {
-        void onLead(int memberId, ReplicaView view);
-    }
-
     /** An upper bound on the number of times that a member starts. */
     private static final long MAX_RUNS = 1 << 20;
 
-    private final LeadListener leads;
+    /** Receives the id and the state of a member that has just become leader. */
+    private final BiConsumer<Integer, ReplicaView> leads;
     private final int memberId;
     private final ChosenLog chosen;
     private final ReadChecker reads;
@@ -34,27 +31,15 @@ public final class MemberChecker
     private final long digest;
     private long run;
     private long promisedBefore;
-    private long vouchedPromise;
+    private long acknowledgedPromise;
     private long decidedBefore;
     private Role roleBefore = Role.FOLLOWER;
     private long ledBefore;
 
     /**
-     * Creates a checker for a member that has not started yet. All members share {@code runOfBallot}, which records in
-     * which run of its owner (from one start to the next crash) each ballot was used.
-     */
-    public MemberChecker(
-        final int memberId,
-        final ChosenLog chosen,
-        final OrderChecker order,
-        final Long2LongHashMap runOfBallot,
-        final LeadListener leads)
-    {
-        this(memberId, 0, 0, chosen, order, runOfBallot, leads);
-    }
-
-    /**
-     * Creates a checker for a replacement member. {@code incarnation} is the number of earlier members with this id.
+     * Creates a checker for a member that has not started yet. {@code incarnation} is the number of earlier members
+     * with this id, and {@code digest} identifies this one; 0 matches any. All members share {@code runOfBallot}, which
+     * records in which run of its owner (from one start to the next crash) each ballot was used.
      */
     public MemberChecker(
         final int memberId,
@@ -63,7 +48,7 @@ public final class MemberChecker
         final ChosenLog chosen,
         final OrderChecker order,
         final Long2LongHashMap runOfBallot,
-        final LeadListener leads)
+        final BiConsumer<Integer, ReplicaView> leads)
     {
         run = incarnation * MAX_RUNS;
         this.digest = digest;
@@ -118,8 +103,8 @@ public final class MemberChecker
         reads.onStart();
         Violation.check(view.promisedBallot() == promised, "I11", "another promise after a restart",
             memberId, view.promisedBallot(), promised);
-        Violation.check(view.promisedBallot() >= vouchedPromise, "I2", "a promise was forgotten", memberId,
-            view.promisedBallot(), vouchedPromise);
+        Violation.check(view.promisedBallot() >= acknowledgedPromise, "I2", "a promise was forgotten", memberId,
+            view.promisedBallot(), acknowledgedPromise);
         Violation.check(
             view.chainBallot() == mirror.chainBallot() &&
                 view.chainFrom() == Math.max(mirror.chainFrom(), snapshotSlot + 1) &&
@@ -144,7 +129,7 @@ public final class MemberChecker
         {
             usesBallot(view.ledBallot());
             runOfBallot.put(-view.ledBallot(), 1);
-            leads.onLead(memberId, view);
+            leads.accept(memberId, view);
             chosen.onLead(view.ledBallot(), view.leaderChainFrom(), view.leaderRecoveryEnd());
         }
         roleBefore = replica.role();
@@ -202,20 +187,20 @@ public final class MemberChecker
     {
         Violation.check(mirror.promisedBallot() >= ballot, "I6", "a ballot used before its own promise is durable",
             memberId, ballot, mirror.promisedBallot());
-        final long life = (run << 8) + memberId + 1;
+        final long runId = (run << 8) + memberId + 1;
         final long before = runOfBallot.get(ballot);
-        Violation.check(before == 0 || before == life || wasOnlyPreparedByOther(ballot, before, life), "I4",
-            "a ballot is used twice", memberId, ballot, before, life);
-        runOfBallot.put(ballot, life);
+        Violation.check(before == 0 || before == runId || wasOnlyPreparedByOther(ballot, before, runId), "I4",
+            "a ballot is used twice", memberId, ballot, before, runId);
+        runOfBallot.put(ballot, runId);
     }
 
     /**
      * Whether a previous incarnation used this ballot only to prepare. Nothing was accepted at it then, so a new
      * incarnation, which may not know of it, can safely reuse it.
      */
-    private boolean wasOnlyPreparedByOther(final long ballot, final long before, final long life)
+    private boolean wasOnlyPreparedByOther(final long ballot, final long before, final long runId)
     {
-        return (before >> 8) / MAX_RUNS != (life >> 8) / MAX_RUNS && runOfBallot.get(-ballot) == 0;
+        return (before >> 8) / MAX_RUNS != (runId >> 8) / MAX_RUNS && runOfBallot.get(-ballot) == 0;
     }
 
     public void onSendPromise(final long ballot, final PromisePart part)
@@ -225,7 +210,7 @@ public final class MemberChecker
         Violation.check(
             part.chainBallot() == mirror.chainBallot() && part.acceptedThrough() <= mirror.acceptedThrough(),
             "I6", "a promise speaks of more than is durable", memberId, part.acceptedThrough());
-        vouchedPromise = Math.max(vouchedPromise, ballot);
+        acknowledgedPromise = Math.max(acknowledgedPromise, ballot);
     }
 
     /** Checks that the chain that the member acknowledges is durable through {@code acceptedThrough}. */
@@ -233,11 +218,11 @@ public final class MemberChecker
     {
         Violation.check(mirror.acceptedThroughAt(ballot) >= acceptedThrough, "I6",
             "accepted left before it was durable", memberId, ballot, acceptedThrough, mirror.acceptedThroughAt(ballot));
-        vouchedPromise = Math.max(vouchedPromise, ballot);
+        acknowledgedPromise = Math.max(acknowledgedPromise, ballot);
     }
 
     /** Checks that the chain that the member acknowledges is readable through {@code acceptedThrough}. */
-    public void onVouched(final long ballot, final long acceptedThrough, final Journal journal)
+    public void checkReadable(final long ballot, final long acceptedThrough, final Journal journal)
     {
         if (ballot != mirror.chainBallot())
         {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.IntArrayList;
@@ -44,12 +45,6 @@ public final class OrderChecker
     private long lastTimeNs = Long.MIN_VALUE;
     /** Whether each command begins with a unique number. */
     private final boolean isNumbered;
-
-    /** Creates a checker for commands that each begin with a unique number. */
-    public OrderChecker()
-    {
-        this(true);
-    }
 
     /** Creates a checker. With {@code isNumbered}, the first eight bytes of each command are unique. */
     public OrderChecker(final boolean isNumbered)
@@ -218,21 +213,9 @@ public final class OrderChecker
         final boolean isSame = record.timeNs() == timeNs &&
             BatchDescriptor.sessionId(record.body(), at) == sessionId &&
             BatchDescriptor.length(record.body(), at) == length &&
-            isEqual(record.body(), at + BatchDescriptor.HEADER_LENGTH, buffer, offset, length);
+            IntStream.range(0, length).allMatch(
+                i -> record.body().getByte(at + BatchDescriptor.HEADER_LENGTH + i) == buffer.getByte(offset + i));
         Violation.check(isSame, "I9", "read another command than the order has", sequence, sessionId, length);
-    }
-
-    private static boolean isEqual(
-        final DirectBuffer body, final int at, final DirectBuffer buffer, final int offset, final int length)
-    {
-        for (int i = 0; i < length; i++)
-        {
-            if (body.getByte(at + i) != buffer.getByte(offset + i))
-            {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Whether a session is closed according to the order. A session's id is the slot that opened it. */

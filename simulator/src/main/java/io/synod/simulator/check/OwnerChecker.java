@@ -23,18 +23,18 @@ public final class OwnerChecker
 
     private final Map<Proposed, String> clients = new HashMap<>();
     /**
-     * The clients to which an administrator has assigned the subscription. {@code served} has those whose assignment is
-     * in the log.
+     * The clients to which an administrator has assigned the subscription. {@code assigned} has those whose assignment
+     * is in the log.
      */
-    private final Set<String> heirs = new HashSet<>();
-    private final Set<String> served = new HashSet<>();
+    private final Set<String> assignees = new HashSet<>();
+    private final Set<String> assigned = new HashSet<>();
     private String owner = "";
     private boolean exists;
 
     /** Records that an administrator asks to assign the subscription to a client that has never owned it. */
-    public void onAssigning(final String heir)
+    public void onAssigning(final String assignee)
     {
-        heirs.add(heir);
+        assignees.add(assignee);
     }
 
     /** Records that a leader has proposed a move or removal for a client that is not an administrator. */
@@ -46,7 +46,7 @@ public final class OwnerChecker
     void clear()
     {
         clients.clear();
-        served.clear();
+        assigned.clear();
         owner = "";
         exists = false;
     }
@@ -64,7 +64,7 @@ public final class OwnerChecker
     {
         if (exists && !owner.isEmpty() && !owner.equals(newOwner))
         {
-            Violation.check(heirs.contains(newOwner) && served.add(newOwner), "I15",
+            Violation.check(assignees.contains(newOwner) && assigned.add(newOwner), "I15",
                 "a subscription changes its owner without an assignment", record.slot());
         }
         owner = exists ? newOwner : "";

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.check;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-
-import org.agrona.DirectBuffer;
 
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.SubscriptionDescriptor;
@@ -35,8 +32,8 @@ public final class PositionChecker
     void onDecided(final MemoryRecord record)
     {
         final long nextSequence = SubscriptionDescriptor.nextSequence(record.body(), 0);
-        final String name = nameIn(
-            record.body(), SubscriptionDescriptor.HEADER_LENGTH, SubscriptionDescriptor.nameLength(record.body(), 0));
+        final String name = record.body().getStringWithoutLengthAscii(
+            SubscriptionDescriptor.HEADER_LENGTH, SubscriptionDescriptor.nameLength(record.body(), 0));
         if (name.startsWith(" "))
         {
             owners.onOwner(
@@ -59,13 +56,6 @@ public final class PositionChecker
         }
     }
 
-    private static String nameIn(final DirectBuffer buffer, final int offset, final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        return new String(bytes, StandardCharsets.US_ASCII);
-    }
-
     /** Checks a member's table of positions after it has decided up to {@code slot}. */
     void onTable(final int memberId, final long slot, final boolean isNewest, final SavedPositions table)
     {
@@ -78,7 +68,7 @@ public final class PositionChecker
                 slot, table.size(), positions.size());
             for (int i = 0; i < table.size(); i++)
             {
-                final String name = nameIn(table.name(i), 0, table.name(i).capacity());
+                final String name = table.name(i).getStringWithoutLengthAscii(0, table.name(i).capacity());
                 Violation.check(table.owner(i).equals(OwnerChecker.NAME.equals(name) ? owners.owner() : ""), "I15",
                     "an owner that is not that of the order", memberId, slot);
                 final long expected = positions.getOrDefault(name, 0L);

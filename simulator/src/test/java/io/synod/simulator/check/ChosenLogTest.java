@@ -23,7 +23,7 @@ final class ChosenLogTest
     private void accept(final int memberId, final long ballot, final long slot, final long originBallot)
     {
         log.onAccept(ballot, slot, originBallot);
-        log.onVote(memberId, ballot, slot, originBallot);
+        log.onVote(memberId, 0, ballot, slot, originBallot);
     }
 
     private void choose(final long ballot, final long slot, final long originBallot)
@@ -65,8 +65,8 @@ final class ChosenLogTest
         accept(2, B2, 1, B2);
         choose(B3, 1, B2);
         log.onAccept(B1, 1, B1);
-        log.onVote(0, B1, 1, B1);
-        violates("I1", () -> log.onVote(1, B1, 1, B1));
+        log.onVote(0, 0, B1, 1, B1);
+        violates("I1", () -> log.onVote(1, 0, B1, 1, B1));
     }
 
     @Test

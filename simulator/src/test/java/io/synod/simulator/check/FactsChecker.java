@@ -70,7 +70,7 @@ public final class FactsChecker
         for (final Vote vote : votes)
         {
             final MemberFacts.Accepted accepted = vote.accepted();
-            chosen.onVote(vote.memberId(), accepted.ballot(), accepted.slot(), accepted.originBallot());
+            chosen.onVote(vote.memberId(), 0, accepted.ballot(), accepted.slot(), accepted.originBallot());
         }
     }
 
@@ -96,7 +96,7 @@ public final class FactsChecker
 
     private static void checkOrder(final List<MemberFacts> facts, final long last)
     {
-        final OrderChecker order = new OrderChecker();
+        final OrderChecker order = new OrderChecker(true);
         for (long slot = 1; slot <= last; slot++)
         {
             for (int i = 0; i < facts.size(); i++)

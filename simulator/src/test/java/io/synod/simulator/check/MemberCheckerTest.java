@@ -31,7 +31,7 @@ final class MemberCheckerTest
     private final ChosenLog chosen = new ChosenLog(membership);
     private final Long2LongHashMap runOfBallot = new Long2LongHashMap(0);
     private final MemberChecker checker =
-        new MemberChecker(0, chosen, new OrderChecker(), runOfBallot, (memberId, view) -> {});
+        new MemberChecker(0, 0, 0, chosen, new OrderChecker(true), runOfBallot, (memberId, view) -> {});
 
     /** A member that leads alone and has decided its first slots. */
     private DirectCluster alone()
@@ -149,7 +149,7 @@ final class MemberCheckerTest
         final DirectCluster cluster = alone();
         final ChosenLog ofThree = new ChosenLog(Membership.ofVoters(3));
         final MemberChecker other =
-            new MemberChecker(0, ofThree, new OrderChecker(), runOfBallot, (memberId, view) -> {});
+            new MemberChecker(0, 0, 0, ofThree, new OrderChecker(true), runOfBallot, (memberId, view) -> {});
         cluster.journal(0).records().forEach(record -> wrote(other, record));
         violates("I9", () -> other.onStep(cluster.replica(0), cluster.journal(0)));
     }

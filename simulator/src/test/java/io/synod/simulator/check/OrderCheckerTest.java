@@ -18,7 +18,7 @@ final class OrderCheckerTest
     private static final long X = 77;
     private static final long Y = 78;
 
-    private final OrderChecker order = new OrderChecker();
+    private final OrderChecker order = new OrderChecker(true);
 
     private OrderChecker opened()
     {
@@ -61,7 +61,7 @@ final class OrderCheckerTest
     {
         opened().onDecided(command(2, 1, 1, 1, X));
         violates("I12", () -> order.onDecided(command(3, 3, 1, 2, Y)));
-        violates("I12", () -> new OrderChecker().onDecided(noOp(1, 2, 0)));
+        violates("I12", () -> new OrderChecker(true).onDecided(noOp(1, 2, 0)));
     }
 
     @Test
@@ -82,7 +82,7 @@ final class OrderCheckerTest
     {
         opened().onDecided(close(2, 1, 1));
         violates("I12", () -> order.onDecided(command(3, 1, 1, 1, X)));
-        violates("I12", () -> new OrderChecker().onDecided(command(1, 1, 9, 1, X)));
+        violates("I12", () -> new OrderChecker(true).onDecided(command(1, 1, 9, 1, X)));
     }
 
     @Test

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.synod.simulation.HostedLeases;
-import io.synod.simulation.HostedSeeds;
+import io.synod.simulation.MachineLeaseSeeds;
+import io.synod.simulation.MachineSeeds;
 import io.synod.simulator.ManyLogsRun;
 import io.synod.simulator.ProducersRun;
 import io.synod.simulator.RetentionRun;
@@ -115,7 +115,7 @@ class MutantTest
     void findsEveryMistakeWithAnswers() throws InterruptedException
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
-        assertAllFound(ReplyMutants.ALL, new MutantRunner(HostedSeeds.class), MEDIAN_LIMIT);
+        assertAllFound(ReplyMutants.ALL, new MutantRunner(MachineSeeds.class), MEDIAN_LIMIT);
     }
 
     @Test
@@ -130,7 +130,7 @@ class MutantTest
     {
         Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "it takes some hundred seeds");
         assertAllFound(
-            List.of(ReadMutants.EARLY_LEADER), new MutantRunner(HostedLeases.class), MEMBERSHIP_MEDIAN_LIMIT * 5);
+            List.of(ReadMutants.EARLY_LEADER), new MutantRunner(MachineLeaseSeeds.class), MEMBERSHIP_MEDIAN_LIMIT * 5);
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class ReadMutants
 {
-    /** Also for {@link io.synod.simulation.HostedLeases}. */
+    /** Also for {@link io.synod.simulation.MachineLeaseSeeds}. */
     static final Mutant EARLY_LEADER =
         Mutant.of("A new leader decides while the old one may read", "12, I18", "role/ReadLease.java",
             "        if (others == MemberSet.EMPTY)\n        {\n            delayNs = 0;\n        }\n",

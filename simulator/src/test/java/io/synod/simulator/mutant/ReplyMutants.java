@@ -3,7 +3,9 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes around a hosted state machine, which only its answers show. For {@link io.synod.simulation.HostedSeeds}. */
+/**
+ * Mistakes around a hosted state machine, which only its answers show. For {@link io.synod.simulation.MachineSeeds}.
+ */
 final class ReplyMutants
 {
     private static final String APPLIER = "machine/Applier.java";

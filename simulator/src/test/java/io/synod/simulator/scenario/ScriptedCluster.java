@@ -60,7 +60,7 @@ final class ScriptedCluster
         final Membership membership =
             new Membership(1, voterBits, learnerBits, new Quorum(voters, phase1, phase2));
         final ChosenLog chosen = new ChosenLog(membership);
-        final OrderChecker order = new OrderChecker();
+        final OrderChecker order = new OrderChecker(true);
         final Map<Long, String> taken = new HashMap<>();
         final Long2LongHashMap runOfBallot = new Long2LongHashMap(0);
         for (int i = 0; i < voters + learners; i++)
@@ -68,7 +68,7 @@ final class ScriptedCluster
             final ReplicaConfig config =
                 ReplicaConfig.defaults(i, membership).withLimits(LIMITS).withSeed(i + 1);
             final MemberChecker checker =
-                new MemberChecker(i, chosen, order, runOfBallot, (memberId, view) -> {});
+                new MemberChecker(i, 0, 0, chosen, order, runOfBallot, (memberId, view) -> {});
             members.add(new ScriptedMember(config, checker, taken, this::post, story));
         }
         for (final ScriptedMember member : members)

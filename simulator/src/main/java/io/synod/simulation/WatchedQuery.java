@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.ReplicatedStateMachine;
 
 /** Wraps a query to a state machine, and records whether the machine asks to defer its answer. */
-final class Asking implements ReplicatedStateMachine.Query
+final class WatchedQuery implements ReplicatedStateMachine.Query
 {
     /** Whether the state machine asked to defer its answer, and whether that was granted. */
     enum Delay
@@ -15,20 +15,20 @@ final class Asking implements ReplicatedStateMachine.Query
     }
 
     private final ReplicatedStateMachine.Query query;
-    private final Framed framed;
+    private final CallBuffer callBuffer;
     private Delay delay = Delay.NOT_WANTED;
 
-    /** Members and reference instances get different bytes before the query's offset; see {@link Framed}. */
-    Asking(final ReplicatedStateMachine.Query query, final boolean isMember)
+    /** Members and reference instances get different bytes before the query's offset; see {@link CallBuffer}. */
+    WatchedQuery(final ReplicatedStateMachine.Query query, final boolean isMember)
     {
         this.query = query;
-        framed = new Framed(isMember);
-        framed.begin(query.buffer(), query.offset(), query.length());
+        callBuffer = new CallBuffer(isMember);
+        callBuffer.begin(query.buffer(), query.offset(), query.length());
     }
 
     void endCall()
     {
-        framed.end();
+        callBuffer.end();
     }
 
     Delay delay()
@@ -58,7 +58,7 @@ final class Asking implements ReplicatedStateMachine.Query
     @Override
     public DirectBuffer buffer()
     {
-        return framed.buffer;
+        return callBuffer.buffer;
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import io.synod.Consistency;
 
 /** A client that queries a hosted state machine, one query at a time. */
-final class SimAsker extends SimUser
+final class SimQuerier extends SimUser
 {
     private final List<byte[]> queries;
     private final boolean hasAnyConsistency;
@@ -16,7 +16,7 @@ final class SimAsker extends SimUser
      * Creates a client that sends the queries in order, skipping null ones. With {@code hasAnyConsistency}, some
      * queries allow stale answers.
      */
-    SimAsker(
+    SimQuerier(
         final int client,
         final SimClients clients,
         final Application application,
@@ -26,11 +26,11 @@ final class SimAsker extends SimUser
         super(client, clients, application, queries.size());
         this.queries = queries;
         this.hasAnyConsistency = hasAnyConsistency;
-        appear();
+        start();
     }
 
     @Override
-    void appear()
+    void start()
     {
         connect();
         session = new SimSession(client, clients, links, client, application);

@@ -11,12 +11,13 @@ import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
 import io.synod.machine.SkipList;
 import io.synod.protocol.Role;
+import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.retention.SnapshotSource;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.simulator.check.Violation;
-import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.PeerIdentity;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
 
@@ -24,10 +25,10 @@ import io.synod.transport.client.MemberStatus;
  * Hosts a member's state machine from one start to the next crash. Does the work of a node's replica thread and applier
  * thread on one thread, and randomly skips steps, so that either may lag.
  */
-final class SimHost implements MemberServices
+final class SimApplier implements MemberServices
 {
-    private static final double IS_PROMPT = 0.8;
-    private static final double IS_SHORT_TRIED = 0.5;
+    private static final double APPLIER_RUNS_CHANCE = 0.8;
+    private static final double APPLY_SHORT_CHANCE = 0.5;
     /** Large enough for digests. */
     private static final int RING_LENGTH = 1 << 13;
     private static final int QUERIES_LENGTH = 1 << 16;
@@ -39,7 +40,7 @@ final class SimHost implements MemberServices
     private final SimRandom random;
     private final ApplierMailbox mailbox;
     private final ApplierAgent applier;
-    private MachineBridge host;
+    private MachineBridge bridge;
     private Role role = Role.FOLLOWER;
     /** The last slot that the applier may read. */
     private long publishedThrough;
@@ -51,17 +52,14 @@ final class SimHost implements MemberServices
      * Starts a machine from the newest snapshot. {@code maxReply} is the length of the longest reply that is sent
      * whole.
      */
-    SimHost(
+    SimApplier(
+        final SimMember member,
         final MachineSource source,
-        final Replica replica,
         final EntryReader log,
-        final SnapshotStore store,
-        final SimOptions options,
         final SimRandom random,
-        final SimClock clock,
         final int maxReply)
     {
-        this.replica = replica;
+        replica = member.replica();
         this.random = random;
         this.source = source;
         final ReplicatedStateMachine machine = source.newMachine(replica.memberId());
@@ -70,8 +68,9 @@ final class SimHost implements MemberServices
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
         mailbox.limit().use(machine.limit());
         mailbox.limit().onClusterVersion(FrameHeaderDecoder.SCHEMA_VERSION);
-        applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, SimHost::diverged,
-            replica.memberId(), options.limits().rememberedRequests(), SkipList.empty(), store, clock::localNs);
+        applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, SimApplier::diverged,
+            member.memberId, member.options.limits().rememberedRequests(), SkipList.empty(), member.snapshots.store(),
+            member.clock::localNs);
         applier.onStart();
     }
 
@@ -86,31 +85,30 @@ final class SimHost implements MemberServices
     }
 
     /** Starts serving clients and exchanging state digests with peers. */
-    void serve(final ClientService service, final SimPeers peers, final SimClock clock)
+    void serve(final SimMember member, final ClientService service, final PeerIdentity identity, final Group group)
     {
-        host = new MachineBridge(
-            mailbox, replica, service, peers.identity(), peers.wire(), peers.group(), clock::localNs);
+        bridge = new MachineBridge(mailbox, replica, service, identity, member.wire, group, member.clock::localNs);
     }
 
     /** Called before the replica's duty cycle. */
     void begin(final long nowNs)
     {
-        workCount = host.work(nowNs);
+        workCount = bridge.work(nowNs);
     }
 
     /** Called after the replica's duty cycle, and before responses are sent to clients. */
     void work(final long nowNs)
     {
-        workCount += host.passQueries(nowNs);
+        workCount += bridge.passQueries(nowNs);
         if (replica.role() != role)
         {
             role = replica.role();
-            host.onRole(role);
+            bridge.onRole(role);
         }
         if (replica.decidedThrough() != publishedThrough && replica.decidedThrough() == applicable() &&
-            random.chance(IS_SHORT_TRIED))
+            random.chance(APPLY_SHORT_CHANCE))
         {
-            host.applyShort();
+            bridge.applyShort();
         }
     }
 
@@ -125,22 +123,22 @@ final class SimHost implements MemberServices
     int apply(final long nowNs)
     {
         publishedThrough = Math.max(publishedThrough, applicable());
-        final boolean isPrompt = random.chance(IS_PROMPT);
-        final int applied = isPrompt ? applier.doWork() : 0;
+        final boolean isScheduled = random.chance(APPLIER_RUNS_CHANCE);
+        final int applied = isScheduled ? applier.doWork() : 0;
         lingersUntilNs = applied + workCount > 0 ? nowNs + LINGER_NS : lingersUntilNs;
-        restNs = !isPrompt || !isAtEnd() ? 0 : nowNs < lingersUntilNs ? LINGER_NS / 2 : Long.MAX_VALUE;
+        restNs = !isScheduled || !isAtEnd() ? 0 : nowNs < lingersUntilNs ? LINGER_NS / 2 : Long.MAX_VALUE;
         return workCount + applied;
     }
 
     /** How long the member may sleep before this host needs another step. */
     long restNs()
     {
-        return Math.min(restNs, host.restNs());
+        return Math.min(restNs, bridge.restNs());
     }
 
     void onFrame(final DirectBuffer frame, final int length)
     {
-        host.onFrame(frame, 0, length);
+        bridge.onFrame(frame, 0, length);
     }
 
     /** Whether the state machine has applied every decided slot. */
@@ -180,6 +178,6 @@ final class SimHost implements MemberServices
         final long connectionId, final long nonce, final long leastSequence, final DirectBuffer query,
         final int offset, final int length)
     {
-        host.ask(connectionId, nonce, leastSequence, query, offset, length);
+        bridge.ask(connectionId, nonce, leastSequence, query, offset, length);
     }
 }

@@ -9,36 +9,36 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /** A group of clients whose requests all come from one generator. */
-record Crowd(int count, Function<? super Random, byte[]> source)
+record ClientGroup(int count, Function<? super Random, byte[]> source)
 {
     private static final int MAX_CLIENTS = 1000;
 
-    Crowd
+    ClientGroup
     {
         Simulation.inRange("clients", count, MAX_CLIENTS);
         Objects.requireNonNull(source, "source must not be null");
     }
 
-    static int size(final List<Crowd> crowds)
+    static int size(final List<ClientGroup> groups)
     {
-        return crowds.stream().mapToInt(Crowd::count).sum();
+        return groups.stream().mapToInt(ClientGroup::count).sum();
     }
 
     /** Draws the requests of all clients for one run: {@code each} commands or queries per client. */
-    static List<List<byte[]>> draw(final List<Crowd> crowds, final long seed, final int each)
+    static List<List<byte[]>> draw(final List<ClientGroup> groups, final long seed, final int each)
     {
         final SplittableRandom seeds = new SplittableRandom(seed);
         final List<List<byte[]>> asked = new ArrayList<>();
-        for (final Crowd crowd : crowds)
+        for (final ClientGroup group : groups)
         {
-            for (int i = 0; i < crowd.count; i++)
+            for (int i = 0; i < group.count; i++)
             {
                 final Random random = new Random(seeds.nextLong());
                 final List<byte[]> mine = new ArrayList<>();
                 for (int k = 0; k < each; k++)
                 {
                     mine.add(Objects.requireNonNull(
-                        crowd.source.apply(random), "a command must not be null: return new byte[0] for an empty one"));
+                        group.source.apply(random), "a command must not be null: return new byte[0] for an empty one"));
                 }
                 asked.add(mine);
             }

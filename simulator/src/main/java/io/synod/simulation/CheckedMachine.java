@@ -18,19 +18,19 @@ import io.synod.StateLimit;
  * Wraps one member's state machine from one start to the next crash, and compares its behaviour with the reference's at
  * the same position in the log. Snapshots are prefixed with that position.
  */
-final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateMachine
+final class CheckedMachine<M extends ReplicatedStateMachine> implements ReplicatedStateMachine
 {
     private final int memberId;
     private final M machine;
     private final Judge<M> judge;
-    private Subject<M> subject;
+    private MachineInstance<M> instance;
     /** How many commands and timers have been applied. */
     private int index;
     private int restoredAt;
     /** Whether a snapshot is being written. A copy-on-write machine may assume that only one is written at a time. */
     private boolean isWriting;
 
-    Hosted(final int memberId, final M machine, final Judge<M> judge)
+    CheckedMachine(final int memberId, final M machine, final Judge<M> judge)
     {
         this.memberId = memberId;
         this.machine = machine;
@@ -40,7 +40,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     @Override
     public void onStart(final Timers timers)
     {
-        subject = new Subject<>(machine, timers);
+        instance = new MachineInstance<>(machine, timers);
     }
 
     @Override
@@ -65,8 +65,8 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     {
         try
         {
-            final Outcome expected = judge.expected(memberId, index, event);
-            final Outcome outcome = subject.apply(event, reply, expected.snapshot() != null && !isWriting);
+            final Outcome expected = judge.expected(index, event);
+            final Outcome outcome = instance.apply(event, reply, expected.snapshot() != null && !isWriting);
             judge.tell(() -> "member " + memberId + " applies " + judge.describe(event, index) +
                 (event.isCommand() ? ", answers " + Texts.ofAnswer(outcome.answer()) : ""));
             final String difference = expected.differenceFrom(outcome, "others", "member " + memberId);
@@ -77,7 +77,8 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
                     "the state machine is not deterministic: instances applied the same commands", difference,
                         null) :
                     new Failure("a state machine restored from a snapshot differs from the one that wrote it",
-                        difference + "\n    The snapshot was taken " + judge.reference().behind(restoredAt), null);
+                        difference + "\n    The snapshot was taken " + judge.reference().describePosition(restoredAt),
+                        null);
             }
             judge.checkInvariants(machine);
             index++;
@@ -91,17 +92,17 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     @Override
     public void onQuery(final Query query, final Reply reply)
     {
-        final ByteBuffer bytes = Subject.copy(query.buffer(), query.offset(), query.length());
-        final Reaction reaction;
+        final ByteBuffer bytes = MachineInstance.copy(query.buffer(), query.offset(), query.length());
+        final QueryOutcome reaction;
         try
         {
-            reaction = subject.ask(query);
+            reaction = instance.ask(query);
             if (!isWriting)
             {
-                judge.reference().checkUnchanged(index, subject);
+                judge.reference().checkUnchanged(index, instance);
             }
             judge.reference().check(index, query, bytes, reaction);
-            judge.onQuery(bytes, query.sequence(), reaction);
+            judge.clients.onQueryAnswered(bytes, query.sequence(), reaction.answer());
         }
         catch (final Throwable thrown)
         {
@@ -120,7 +121,7 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     @Override
     public StateLimit limit()
     {
-        return machine.limit() == null ? null : new WatchedLimit(machine.limit(), judge::onRefusal);
+        return machine.limit() == null ? null : new WatchedLimit(machine.limit(), judge.clients::onRefusal);
     }
 
     @Override
@@ -167,8 +168,8 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
                 if (known != null && !known.equals(ByteBuffer.wrap(bytes.toByteArray())))
                 {
                     throw new Failure("a snapshot reflects later commands, or is not written deterministically",
-                        "; it was taken " + judge.reference().behind(at) + " and written " +
-                            judge.reference().behind(index), null);
+                        "; it was taken " + judge.reference().describePosition(at) + " and written " +
+                            judge.reference().describePosition(index), null);
                 }
             }
             catch (final Throwable thrown)
@@ -200,10 +201,11 @@ final class Hosted<M extends ReplicatedStateMachine> implements ReplicatedStateM
     {
         final int at = new DataInputStream(in).readInt();
         final ByteBuffer bytes = ByteBuffer.wrap(in.readAllBytes());
-        judge.tell(() -> "member " + memberId + " resumes from a snapshot taken " + judge.reference().behind(at));
+        judge.tell(() -> "member " + memberId + " resumes from a snapshot taken " +
+            judge.reference().describePosition(at));
         try
         {
-            subject.restore(bytes);
+            instance.restore(bytes);
         }
         catch (final Throwable thrown)
         {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
  * What a state machine does with a query: its answer and what it throws, each null if there is none, and whether it
  * wants to answer later.
  */
-record Reaction(ByteBuffer answer, RuntimeException thrown, Asking.Delay delay)
+record QueryOutcome(ByteBuffer answer, RuntimeException thrown, WatchedQuery.Delay delay)
 {
     boolean isLater()
     {
@@ -15,7 +15,7 @@ record Reaction(ByteBuffer answer, RuntimeException thrown, Asking.Delay delay)
     }
 
     /** Any two exceptions count as equal, because a client learns only that the query failed. */
-    boolean isSame(final Reaction other)
+    boolean isSame(final QueryOutcome other)
     {
         return answer == null ? other.answer == null && isLater() == other.isLater() : answer.equals(other.answer);
     }

@@ -18,19 +18,19 @@ import io.synod.transport.PeerIdentity;
  * @param fromSlot    the slot of the entry that established that membership; {@link Slot#NONE} if there is none.
  * @param backup      the backup that it is restored from; null if it starts empty.
  */
-record SimBirth(int memberId, int incarnation, DirectBuffer description, long fromSlot, DirectBuffer backup)
+record MemberOrigin(int memberId, int incarnation, DirectBuffer description, long fromSlot, DirectBuffer backup)
 {
     private static final long CLUSTER_ID = 7;
 
-    static SimBirth first(final int memberId, final Membership membership)
+    static MemberOrigin first(final int memberId, final Membership membership)
     {
-        return new SimBirth(memberId, 0, Memberships.describe(membership, Memberships.digests()), Slot.NONE, null);
+        return new MemberOrigin(memberId, 0, Memberships.describe(membership, Memberships.digests()), Slot.NONE, null);
     }
 
     /** A placeholder for a node that has no replica of the log. It never starts. */
-    static SimBirth absent(final int memberId)
+    static MemberOrigin absent(final int memberId)
     {
-        return new SimBirth(memberId, 0, null, Slot.NONE, null);
+        return new MemberOrigin(memberId, 0, null, Slot.NONE, null);
     }
 
     boolean isAbsent()
@@ -46,11 +46,6 @@ record SimBirth(int memberId, int incarnation, DirectBuffer description, long fr
     long digest()
     {
         return digestOf(memberId, incarnation);
-    }
-
-    Group newGroup()
-    {
-        return new Group(description, fromSlot);
     }
 
     PeerIdentity identityIn(final Group group)

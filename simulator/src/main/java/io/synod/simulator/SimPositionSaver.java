@@ -4,13 +4,12 @@ package io.synod.simulator;
 import io.synod.client.ClientCore;
 import io.synod.client.PositionSaver;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.client.ReplyAdapter;
 
 /**
  * Looks up and saves the position of a named subscriber, with the production core on a separate connection. Checks that
  * a position reported by one leader stays valid under later leaders.
  */
-final class SimPlace
+final class SimPositionSaver
 {
     private static final double SAVE_CHANCE = 0.2;
     /** The probability that a newer position replaces one whose save is still in flight. */
@@ -22,12 +21,11 @@ final class SimPlace
     private SimLinks links;
     private ClientCore core;
     private PositionSaver saver;
-    private ReplyAdapter answers;
-    private long asked;
+    private long requested;
     /** The greatest position that a leader has confirmed. */
-    private long told;
+    private long confirmed;
 
-    SimPlace(final String name, final SimClients clients, final SimRandom random)
+    SimPositionSaver(final String name, final SimClients clients, final SimRandom random)
     {
         this.name = name;
         this.clients = clients;
@@ -40,24 +38,24 @@ final class SimPlace
     }
 
     /** Starts a new client, which asks for the subscription's saved position. */
-    void appear()
+    void start()
     {
         links = clients.newLinks(random);
         core = ClientCore.withoutCommands(links, clients.times(), 0);
         saver = new PositionSaver(core);
-        answers = links.answersTo(core);
+        links.deliverRepliesTo(core);
         save(1);
     }
 
     /** Forgets the confirmed position, because a restore may lose it. */
     void restore()
     {
-        told = 0;
+        confirmed = 0;
     }
 
     private void save(final long nextSequence)
     {
-        asked = nextSequence;
+        requested = nextSequence;
         saver.save(name, nextSequence);
     }
 
@@ -71,13 +69,13 @@ final class SimPlace
     {
         core.onTime(localNs);
         final boolean wasWaiting = saver.isWaiting();
-        links.pollReplies(answers);
+        links.pollReplies();
         if (wasWaiting && !saver.isWaiting())
         {
             check(position());
         }
         final boolean isDue = saver.isWaiting() ?
-            nextSequence > asked && random.chance(REPLACE_CHANCE) :
+            nextSequence > requested && random.chance(REPLACE_CHANCE) :
             nextSequence > position() && random.chance(SAVE_CHANCE);
         if (isDue)
         {
@@ -89,8 +87,8 @@ final class SimPlace
     private void check(final long position)
     {
         final long decided = clients.order.positions().positionOf(name);
-        Violation.check(position >= asked && position >= told && position <= decided, "I15",
-            "a position is told that is not saved", position, asked, told, decided);
-        told = position;
+        Violation.check(position >= requested && position >= confirmed && position <= decided, "I15",
+            "a position is told that is not saved", position, requested, confirmed, decided);
+        confirmed = position;
     }
 }

@@ -9,15 +9,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * alternates between a copy and its complement, to expose a state machine that ignores the offset. The buffer is
  * emptied after the call.
  */
-final class Framed
+final class CallBuffer
 {
     final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
 
-    private boolean isTwice;
+    private boolean isPrefixCopy;
 
-    Framed(final boolean isTwice)
+    CallBuffer(final boolean isPrefixCopy)
     {
-        this.isTwice = isTwice;
+        this.isPrefixCopy = isPrefixCopy;
     }
 
     void begin(final DirectBuffer from, final int offset, final int length)
@@ -27,9 +27,9 @@ final class Framed
         for (int i = 0; i < length; i++)
         {
             final byte value = buffer.getByte(length + i);
-            buffer.putByte(i, isTwice ? value : (byte)~value);
+            buffer.putByte(i, isPrefixCopy ? value : (byte)~value);
         }
-        isTwice = !isTwice;
+        isPrefixCopy = !isPrefixCopy;
     }
 
     void end()

@@ -6,7 +6,7 @@ import java.util.List;
 import io.synod.simulator.MachineSettings;
 
 /** Runs seeds with a right bank on each member, for mistakes that only the answers of a state machine show. */
-public final class HostedSeeds
+public final class MachineSeeds
 {
     private static final int EACH = 20;
 
@@ -15,15 +15,15 @@ public final class HostedSeeds
     {
     }
 
-    private HostedSeeds()
+    private MachineSeeds()
     {
     }
 
     public static Result run(final long seed)
     {
         final Workload workload = new Workload(
-            Crowd.draw(List.of(new Crowd(3, Bank::randomTransfer)), seed, EACH),
-            Crowd.draw(List.of(new Crowd(2, Bank::randomQuery)), -seed, EACH),
+            ClientGroup.draw(List.of(new ClientGroup(3, Bank::randomTransfer)), seed, EACH),
+            ClientGroup.draw(List.of(new ClientGroup(2, Bank::randomQuery)), -seed, EACH),
             List.of(),
             Bank::text);
         final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false), SlowBank::new,

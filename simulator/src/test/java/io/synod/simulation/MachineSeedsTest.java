@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
  * Seeds in which members host a state machine: a few from {@code -Dsynod.seed} on, or for {@code -Dsynod.minutes}. With
  * {@code -Dsynod.fresh=true} the clock chooses the first seed.
  */
-final class HostedSeedsTest
+final class MachineSeedsTest
 {
     private static final int MIN_SEEDS = 3;
 
@@ -23,7 +23,7 @@ final class HostedSeedsTest
         long seed = first;
         while (seed < first + MIN_SEEDS || System.nanoTime() - endNs < 0)
         {
-            assertNull(HostedSeeds.run(seed).failure(), "replay with -Dtest=HostedSeedsTest -Dsynod.seed=" + seed);
+            assertNull(MachineSeeds.run(seed).failure(), "replay with -Dtest=HostedSeedsTest -Dsynod.seed=" + seed);
             seed++;
         }
         System.out.println("hosted state machines: " + (seed - first) + " seeds from " + first);

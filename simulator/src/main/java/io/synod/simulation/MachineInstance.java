@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
 import io.synod.ReplicatedStateMachine;
 
 /** One instance of the user's state machine, and what it does with each command. */
-final class Subject<M extends ReplicatedStateMachine> implements ReplicatedStateMachine.Timers
+final class MachineInstance<M extends ReplicatedStateMachine> implements ReplicatedStateMachine.Timers
 {
     static final long CANCELLED = Long.MIN_VALUE;
 
@@ -23,7 +23,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
     private Map<Long, Long> changedTimers = new TreeMap<>();
     private ByteBuffer answer;
 
-    Subject(final M machine, final ReplicatedStateMachine.Timers timers)
+    MachineInstance(final M machine, final ReplicatedStateMachine.Timers timers)
     {
         this.machine = machine;
         this.timers = timers;
@@ -37,7 +37,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
         answer = null;
         if (event.isCommand())
         {
-            event.beginCall();
+            event.callBuffer().begin(event.bytes(), 0, event.length());
             if (reply != null)
             {
                 askWhetherShort(event);
@@ -50,7 +50,7 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
                 }
                 answer = copy(buffer, offset, length);
             });
-            event.endCall();
+            event.callBuffer().end();
         }
         else if (event.isRestored())
         {
@@ -82,21 +82,21 @@ final class Subject<M extends ReplicatedStateMachine> implements ReplicatedState
     }
 
     /** Runs a query. If the state machine neither answers nor defers, the answer is empty. */
-    Reaction ask(final ReplicatedStateMachine.Query query)
+    QueryOutcome ask(final ReplicatedStateMachine.Query query)
     {
-        final Asking asking = new Asking(query, timers != null);
+        final WatchedQuery watched = new WatchedQuery(query, timers != null);
         answer = null;
         try
         {
-            machine.onQuery(asking, (buffer, offset, length) -> answer = copy(buffer, offset, length));
-            asking.endCall();
+            machine.onQuery(watched, (buffer, offset, length) -> answer = copy(buffer, offset, length));
+            watched.endCall();
         }
         catch (final RuntimeException thrown)
         {
-            return new Reaction(null, thrown, asking.delay());
+            return new QueryOutcome(null, thrown, watched.delay());
         }
-        final boolean isEmpty = answer == null && asking.delay() != Asking.Delay.GRANTED;
-        return new Reaction(isEmpty ? ByteBuffer.allocate(0) : answer, null, asking.delay());
+        final boolean isEmpty = answer == null && watched.delay() != WatchedQuery.Delay.GRANTED;
+        return new QueryOutcome(isEmpty ? ByteBuffer.allocate(0) : answer, null, watched.delay());
     }
 
     static ByteBuffer copy(final DirectBuffer buffer, final int offset, final int length)

@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import java.util.function.Predicate;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Membership;
+import io.synod.simulator.check.Violation;
+
+/**
+ * Optional phases at the end of a {@link SimRun}, which inject one kind of fault into the healed members (the core).
+ */
+final class FinalPhases
+{
+    private static final int PAUSES = 4;
+    private static final double CHANCE = 0.3;
+    /** Limits the attempt: if the log is truncated, the disk may never fill up. */
+    private static final int MAX_ENTRIES = 1000;
+    /** Allows for waiting on a segment file that might only be late, and for several handover attempts. */
+    private static final int LEADER_TIMEOUTS_TO_HAND_OVER = 20;
+
+    private final SimCluster cluster;
+    private final long core;
+    private final SimRandom random;
+    private final long timeoutNs;
+
+    FinalPhases(final SimCluster cluster, final long core, final SimRandom random)
+    {
+        this.cluster = cluster;
+        this.core = core;
+        this.random = random;
+        timeoutNs = cluster.options.timing().leaderTimeoutNs();
+    }
+
+    /**
+     * Fills the leader's disk while entries are appended, so that another member must take over. Repeats this while
+     * enough members have free space.
+     */
+    void fillLeadersDisks()
+    {
+        if (!new SimRandom(cluster.options.seed(), "fullLeader").chance(CHANCE))
+        {
+            return;
+        }
+        long full = MemberSet.EMPTY;
+        SimMember leader = leader();
+        while (leader != null && isDispensable(leader, full) && fillsUp(leader))
+        {
+            full |= MemberSet.of(leader.memberId);
+            leader = leader();
+        }
+        cluster.members.forEach(member -> member.disk.freeSpace());
+    }
+
+    private SimMember leader()
+    {
+        return cluster.membersOf(core).filter(member -> member.leads() && member.isLeaderAlive()).findFirst()
+            .orElse(null);
+    }
+
+    /** Whether the other members that have free space can elect a leader and decide entries. */
+    private boolean isDispensable(final SimMember leader, final long full)
+    {
+        final Membership membership = cluster.chosen.membership();
+        final long left = MemberSet.without(alive(), leader.memberId);
+        return membership.countVoters(left & ~full) >= membership.quorum().both();
+    }
+
+    /** Returns false if the disk is not full after many entries. */
+    private boolean fillsUp(final SimMember leader)
+    {
+        leader.disk.fill(Long.MAX_VALUE / 4);
+        long entries = 0;
+        long movedNs = cluster.events.nowNs();
+        while (leader.leads() && entries < MAX_ENTRIES)
+        {
+            final long before = leader.replica().view().proposedThrough();
+            final long decidedBefore = leader.replica().decidedThrough();
+            leader.input(() -> leader.replica().tick());
+            cluster.events.runFor(cluster.options.delayNs());
+            if (leader.leads() && leader.replica().view().proposedThrough() > before)
+            {
+                entries++;
+                movedNs = cluster.events.nowNs();
+            }
+            if (leader.replica().decidedThrough() > decidedBefore)
+            {
+                // The leader cannot hand over while slow members are still storing its proposals.
+                movedNs = cluster.events.nowNs();
+            }
+            if (cluster.events.nowNs() - movedNs > LEADER_TIMEOUTS_TO_HAND_OVER * timeoutNs)
+            {
+                throw new Violation("V2", "a leader without room stays; " + cluster.describe(core));
+            }
+        }
+        cluster.events.runFor(timeoutNs);
+        return !leader.leads();
+    }
+
+    /** Pauses all members together several times. No member may mistake that for a failure of its peers. */
+    void pauseAll()
+    {
+        if (leaders() == 0 || !random.chance(CHANCE))
+        {
+            return;
+        }
+        final long before = cluster.trace.elections();
+        for (int i = 0; i < PAUSES; i++)
+        {
+            final long pauseNs = random.between(timeoutNs / 2, 5 * timeoutNs);
+            cluster.members.forEach(member -> member.pause(pauseNs));
+            cluster.events.runFor(pauseNs + 2 * timeoutNs);
+        }
+        final long elections = cluster.trace.elections() - before;
+        if (elections > SimRun.MAX_ELECTIONS_WHEN_STABLE)
+        {
+            throw new Violation("V4", elections + " elections though all stood still together; " +
+                cluster.describe(core));
+        }
+    }
+
+    /** Kills the leader while all members are paused most of the time. They must still detect the failure. */
+    void killLeaderDuringPauses()
+    {
+        final Membership membership = cluster.chosen.membership();
+        final long leaders = leaders();
+        if (MemberSet.size(leaders) != 1 || !random.chance(CHANCE) ||
+            membership.countVoters(alive() & ~leaders) < membership.quorum().both())
+        {
+            return;
+        }
+        final int dead = MemberSet.first(leaders);
+        cluster.member(dead).dieForGood();
+        final long limitNs = cluster.events.nowNs() + SimRun.LEADER_TIMEOUTS_OF_STABILITY * timeoutNs;
+        cluster.members.forEach(member -> keepPaused(member, limitNs));
+        cluster.events.runUntil(limitNs);
+        if (alive() == followersOf(dead))
+        {
+            throw new Violation("V1", "nobody misses a leader that is dead; " + cluster.describe(core));
+        }
+    }
+
+    /** Keeps a member paused until the limit, except for an occasional duty cycle. */
+    private void keepPaused(final SimMember member, final long limitNs)
+    {
+        if (cluster.events.nowNs() >= limitNs)
+        {
+            return;
+        }
+        final long pauseNs = random.between(timeoutNs * 5 / 8, timeoutNs * 7 / 8);
+        member.pause(pauseNs);
+        cluster.events.after(pauseNs, () ->
+        {
+            member.input(() -> {});
+            keepPaused(member, limitNs);
+        });
+    }
+
+    private long alive()
+    {
+        return coreMembers(SimMember::isAlive);
+    }
+
+    private long leaders()
+    {
+        return coreMembers(SimMember::leads);
+    }
+
+    private long followersOf(final int leader)
+    {
+        return coreMembers(member -> member.isAlive() && member.isLeaderAlive() &&
+            Ballot.memberId(member.replica().leaderBallot()) == leader);
+    }
+
+    private long coreMembers(final Predicate<SimMember> predicate)
+    {
+        return cluster.setOf(member -> cluster.isIn(core, member) && predicate.test(member));
+    }
+}
