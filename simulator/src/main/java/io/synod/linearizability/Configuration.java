@@ -2,7 +2,8 @@
 package io.synod.linearizability;
 
 /**
- * A possible state of the system, together with which of the pending operations have taken effect. An operation is
+ * A possible state of the system, together with which of the pending operations have taken effect. Each pending
+ * operation has a slot (see {@link Timeline}), and is
  * <ul>
  * <li>taken: it has taken effect, and cannot do so again;
  * <li>free: it may or may not have taken effect, so it can still do so, but need not;

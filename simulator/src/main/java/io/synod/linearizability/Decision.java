@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether the history of one key is linearizable. It first keeps only a few configurations, which usually finds
- * an order if there is one. If that fails, it returns to the first dropped configuration and keeps more.
+ * Decides whether the history of one key is linearizable. The search first keeps only a few {@link Configuration}s,
+ * which usually finds an order if there is one. If that fails, it returns to the first event at which it dropped some,
+ * and keeps more.
  */
 final class Decision<S, I, O>
 {

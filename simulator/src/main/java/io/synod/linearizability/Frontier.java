@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** All configurations that are possible at one time, except those that another configuration covers. */
+/** All configurations that are possible at one time, except those that another one {@link Configuration#covers}. */
 final class Frontier<S>
 {
     private final Map<StateNode<S>, List<Configuration<S>>> byState = new LinkedHashMap<>();

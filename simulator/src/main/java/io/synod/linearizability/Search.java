@@ -180,7 +180,7 @@ final class Search<S, I, O>
         return settled;
     }
 
-    /** Whether an operation is pending, and would change the state and give the recorded answer. */
+    /** Whether an operation is pending, would change the state, and would give the recorded response. */
     private boolean canHappen(final Configuration<S> before, final int slot)
     {
         if (!graph.isPending(slot) || before.isTaken(slot) ||
@@ -238,9 +238,9 @@ final class Search<S, I, O>
     }
 
     /**
-     * Marks as free each operation that could have happened right before this step without affecting its state or
-     * answer. Any subset of these operations must be possible, in the order in which they are found here. So each must
-     * leave the same state whether or not the others preceded it.
+     * Marks as free each hidden operation: one that could have happened right before the slot's operation without
+     * affecting that operation's resulting state or response. Any subset of the hidden operations must be possible, in
+     * the order in which they are found here. So each must leave the same state whether or not the others preceded it.
      */
     private Configuration<S> freeHidden(final Configuration<S> before, final int slot, final Configuration<S> after)
     {

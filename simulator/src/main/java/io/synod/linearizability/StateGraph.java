@@ -97,7 +97,7 @@ final class StateGraph<S, I, O>
         return pending[slot];
     }
 
-    /** Whether an operation could give the answer that its client got. */
+    /** Whether, in the node's state, the slot's operation could give the response that its client got. */
     boolean isRight(final StateNode<S> node, final int slot)
     {
         cacheEffect(node, slot);

@@ -61,7 +61,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         return links.isCut(memberId, party);
     }
 
-    /** The member that listens on a port, or {@link CutLinks#CLIENTS} if none does. */
+    /** The id of the member that listens on a port, or {@link CutLinks#CLIENTS} if none does. */
     private int partyAt(final int port)
     {
         final int[] party = {CutLinks.CLIENTS};

@@ -15,7 +15,7 @@ public interface MachineFactory extends Serializable
     /**
      * Called once in each process.
      *
-     * @return a new state machine, or null to host none.
+     * @return a new state machine, or null to run none.
      */
     ReplicatedStateMachine newMachine();
 }

@@ -18,7 +18,7 @@ import io.synod.transport.aeron.MemberAddresses;
 /** The main class of a member's process. It exits when the parent process closes its standard input, or dies. */
 final class MemberMain
 {
-    /** The name of the file with the options and the {@link MachineFactory}, which all members share. */
+    /** The name of the file from which all members read their options and the {@link MachineFactory}. */
     static final String PLAN = "members.ser";
     private static final int FAULT_EXIT_CODE = 127;
 

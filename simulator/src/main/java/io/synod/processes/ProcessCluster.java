@@ -63,7 +63,7 @@ public final class ProcessCluster implements AutoCloseable
         launcher = new ClusterLauncher<>(
             plan.size, plan.directory, (id, log) -> new JavaProcess("member " + id, log), this::command);
         members = launcher.members();
-        // In memory, because each member reads it for each datagram.
+        // The file is in shared memory, because each member reads it for each datagram.
         linksFile = launcher.newMemoryPath();
     }
 
@@ -227,7 +227,7 @@ public final class ProcessCluster implements AutoCloseable
         });
     }
 
-    /** Ignores a leader that cannot reach a majority, because such a leader steps down only after a delay. */
+    /** Finds the leader. Ignores one that cannot reach a majority, because it steps down only after a delay. */
     private int leader()
     {
         return launcher.leader(id -> counter(id, "role") == Role.LEADER.ordinal() && links.reachesMajority(id, size()) ?
@@ -248,7 +248,7 @@ public final class ProcessCluster implements AutoCloseable
         }
     }
 
-    /** Fails at once if a member has exited unexpectedly. */
+    /** Waits for a condition. Fails at once if a member has exited unexpectedly. */
     private void await(final String what, final BooleanSupplier condition)
     {
         final long startNs = System.nanoTime();
@@ -321,7 +321,7 @@ public final class ProcessCluster implements AutoCloseable
         private Builder(final MachineFactory factory)
         {
             this.factory = factory;
-            // What a killed process has written stays in the page cache, so no fsync is needed.
+            // A killed process's writes stay in the page cache, so no fsync is needed.
             options.setProperty("durability", "WRITTEN");
             options.setProperty("segmentLength", "16m");
         }

@@ -20,7 +20,7 @@ import static io.synod.serializability.DependencyGraph.WRITE_WRITE;
 /** Reports a short cycle of each kind that the graph contains, and that has not been reported yet. */
 final class CycleSearch
 {
-    /** The shortest of this many cycles is reported. */
+    /** How many cycles of each kind are searched for. The shortest one is reported. */
     private static final int CANDIDATES = 16;
 
     private final DependencyGraph graph;
@@ -118,8 +118,8 @@ final class CycleSearch
         }
 
         /**
-         * Searches breadth first for a path back to the edge's source. The cycle omits edges that start at moment
-         * nodes.
+         * Searches breadth first for a path back to the edge's source. The cycle omits edges that start at a {@link
+         * DependencyGraph#moment}.
          */
         List<Edge> close(final Edge first)
         {

@@ -17,7 +17,7 @@ final class DependencyGraph
     static final int WRITE_READ = 2;
     /** The target wrote a later version than the source read: an anti-dependency. */
     static final int READ_WRITE = 4;
-    /** Alone: the source ended before the target started. With another bit: the edge was inferred from timestamps. */
+    /** Without other bits: the source ended before the target started. Otherwise: inferred from timestamps. */
     static final int REAL_TIME = 8;
 
     private static final int UNSET = -1;
@@ -117,7 +117,8 @@ final class DependencyGraph
                 }
                 else if (edge.isIn(mask) && order[edge.to] == 0)
                 {
-                    // The edge stays pending, and takes the child's low link on return.
+                    // The edge stays pending, so that the node takes the child's low link when the search returns to
+                    // it.
                     path[++depth] = edge.to;
                 }
                 else

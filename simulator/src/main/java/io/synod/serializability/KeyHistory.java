@@ -10,7 +10,7 @@ import java.util.Map;
 import io.synod.serializability.Anomaly.Kind;
 import io.synod.serializability.RecordedTransaction.Outcome;
 
-/** The writes and reads of one key, and what they reveal. It is given all writes first, then the committed reads. */
+/** The writes and reads of one key, and the dependencies they imply. Add all writes first, then the reads. */
 abstract class KeyHistory
 {
     final long key;

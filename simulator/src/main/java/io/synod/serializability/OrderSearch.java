@@ -18,10 +18,10 @@ import java.util.stream.IntStream;
 import io.synod.serializability.RecordedTransaction.Outcome;
 
 /**
- * Searches for a serial order, because reads do not reveal the order of all writes to a register. A transaction may
- * come next if all its predecessors in the graph have come, and it overwrites no version that another has yet to read.
- * That depends only on the set of transactions that have come, so no set is tried twice (Biswas and Enea, "On the
- * Complexity of Checking Transactional Consistency", 2019). The problem is NP-complete, so the search can give up.
+ * Searches for a serial order, because reads do not reveal the order of all writes to a register. A transaction may be
+ * placed next if all its predecessors in the graph are placed, and it overwrites no version that another transaction
+ * has yet to read. That depends only on the set of placed transactions, so no set is tried twice (Biswas and Enea, "On
+ * the Complexity of Checking Transactional Consistency", 2019). The problem is NP-complete, so the search can give up.
  */
 final class OrderSearch
 {
@@ -143,8 +143,8 @@ final class OrderSearch
     }
 
     /**
-     * Whether none of the node's writes is ever read. Such a node blocks no other, so if no order continues with it, no
-     * order exists.
+     * Whether none of the node's writes is ever read. Such a node blocks no other node. So if placing it next leads to
+     * no order, no other choice does.
      */
     private boolean isHarmless(final int node)
     {

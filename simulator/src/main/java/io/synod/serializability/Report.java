@@ -13,7 +13,7 @@ import java.util.Set;
  */
 public record Report(List<Anomaly> anomalies, String description)
 {
-    /** Starts the description of a report that is not decided. The record's components are released API. */
+    /** The prefix of the description of an undecided report. A flag would change the record's released components. */
     static final String UNDECIDED = "Could not decide whether ";
 
     /** Keeps a copy of the list. */

@@ -16,7 +16,7 @@ final class Version
     final Version ownPrevious;
     /** The committed transactions, other than the writer, that read exactly this version. */
     final List<Integer> readers = new ArrayList<>();
-    /** The writer wrote the key again, so no other transaction should see this version. */
+    /** Whether the writer wrote the key again, in which case no other transaction should see this version. */
     boolean isIntermediate;
     /** A committed transaction that read this version, and then wrote the key. */
     int updater = NO_TRANSACTION;

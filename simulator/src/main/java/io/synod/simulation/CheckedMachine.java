@@ -15,8 +15,8 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 
 /**
- * Wraps one member's state machine from one start to the next crash, and compares its behaviour with the reference's at
- * the same position in the log. Snapshots are prefixed with that position.
+ * Wraps one member's state machine from one start to the next crash, and compares its behaviour with that of the {@link
+ * Reference} at the same position in the log. Snapshots are prefixed with that position.
  */
 final class CheckedMachine<M extends ReplicatedStateMachine> implements ReplicatedStateMachine
 {

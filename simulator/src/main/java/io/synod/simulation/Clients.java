@@ -14,7 +14,7 @@ import io.synod.Consistency;
 
 /**
  * Checks clients' results against the log: each command appears once, its result is the state machine's, and it is
- * ordered after every command that had completed before it was sent.
+ * ordered after every command that had completed before it was sent. Each request is identified by a {@link Name}.
  */
 final class Clients
 {
@@ -31,7 +31,7 @@ final class Clients
         private long knownBefore;
         private long sequence;
         private boolean isAnswered;
-        /** Whether it was appended after a backup from which the cluster was then restored. */
+        /** Whether the command was appended after a backup from which the cluster was then restored. */
         private boolean isLost;
 
         private Request(final byte[] bytes, final Consistency consistency, final long knownBefore)
@@ -96,7 +96,7 @@ final class Clients
         sessions.put(sessionId, new Session(client, numbers));
     }
 
-    /** A leader writes this marker to the log instead of a command that exceeds the state machine's limit. */
+    /** Records a marker that a leader writes instead of a command that exceeds the state machine's limit. */
     void onRefusal(final ByteBuffer refusal)
     {
         refusals.add(refusal);
@@ -134,13 +134,13 @@ final class Clients
         return order.get((int)sequence - 1);
     }
 
-    /** {@code answer} is null if the state machine has thrown or deferred. No client's result can match that. */
+    /** Records a query's answer, which is null if the state machine has thrown an exception or deferred the query. */
     void onQueryAnswered(final ByteBuffer query, final long sequence, final ByteBuffer answer)
     {
         answered.add(new Answered(query, sequence, answer));
     }
 
-    /** The cluster is restored from a backup. Later commands are lost, even if they were acknowledged. */
+    /** Forgets the commands after a backup from which the cluster is restored, even if they were acknowledged. */
     void restore(final long throughSequence)
     {
         while (order.size() > throughSequence)

@@ -21,7 +21,7 @@ import io.synod.catalog.CatalogLink;
 import io.synod.simulator.NodeSettings;
 import io.synod.simulator.WholeNodes;
 
-/** The production catalog, on {@link WholeNodes}. */
+/** The catalog of a run with consensus: the production code, running on {@link WholeNodes}. */
 final class ConsensusCatalog extends SimulatedCatalog
 {
     /** Extra client capacity, for the replicas of other logs and for the unexpired sessions of crashed processes. */
@@ -73,7 +73,7 @@ final class ConsensusCatalog extends SimulatedCatalog
             .toList();
     }
 
-    /** Pauses a node, with the tasks of its state machines. */
+    /** Pauses a node, including the tasks of its state machines. */
     void pause(final int nodeId, final long durationNs)
     {
         nodes.faults().pause(nodeId, durationNs);

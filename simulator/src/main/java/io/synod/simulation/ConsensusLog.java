@@ -126,7 +126,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
             case POWER_FAILURE -> faults.crashAll(durationNs);
             case CATALOG_STALL -> faults.stallCatalog(node, 4 * durationNs);
             case CLOCK_JUMP -> faults.stepClock(node, durationNs << world.random.nextInt(10));
-            // Long enough for an election in most cases.
+            // Four times the duration is long enough for an election in most cases.
             case NETWORK_PARTITION -> faults.cut(node, 4 * durationNs);
             case SESSION_EXPIRY -> faults.expireSession(info.id());
             case MEMBERSHIP_CHANGE -> faults.changeNodes();

@@ -25,7 +25,7 @@ final class Failure extends Error
         this.what = what;
     }
 
-    /** Returns a copy whose message also says where the failure was found. */
+    /** Returns a copy with the location of the failure appended to its message. */
     Failure at(final String where)
     {
         return new Failure(what, getMessage().substring(what.length()) + where, getCause());
@@ -37,7 +37,7 @@ final class Failure extends Error
         return other != null && what.equals(other.what);
     }
 
-    /** Wraps a program's exception. The source line is part of its identity, because a program may have many checks. */
+    /** Wraps a program's exception. Failures at different source lines are distinct: a program may have many checks. */
     static Failure ofProgram(final Throwable thrown)
     {
         final Throwable reason = Causes.unwrap(thrown);

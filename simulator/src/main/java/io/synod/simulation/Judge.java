@@ -19,7 +19,7 @@ import io.synod.simulator.Fault;
 import io.synod.simulator.SimProcess;
 import io.synod.simulator.check.Violation;
 
-/** Checks a run: the behaviour of the members' state machines, and the results that clients receive. */
+/** Checks one run of a {@link Simulation}: the members' state machines, and the results that clients receive. */
 final class Judge<M extends ReplicatedStateMachine> implements Application
 {
     private final Supplier<M> machines;
@@ -138,7 +138,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return (name == null ? "a command" : clients.describe(name)) + ", sequence " + event.sequence();
     }
 
-    /** Records the first failure, because the code under test might catch it when it is thrown. */
+    /** Records a failure, because the code under test might catch it when it is thrown. Returns the run's first one. */
     Failure fail(final int memberId, final String where, final Throwable thrown)
     {
         if (failure == null)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/** The faults of a {@link LogsSimulation}. Those from {@link #PROGRAM_CRASH} on strike a program, the others a log. */
+/** The faults of a {@link LogsSimulation}. Those from {@link #PROGRAM_CRASH} on affect a program, the others a log. */
 enum LogsFault
 {
     REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,
@@ -14,7 +14,7 @@ enum LogsFault
     }
 
     /**
-     * Excludes explicit snapshot installs from runs with consensus, whose replicas install snapshots as needed. Runs
+     * Whether a run can have this fault. With consensus, replicas install snapshots as needed, so none is forced. Runs
      * without consensus have no network, sessions or membership changes.
      */
     boolean isPossible(final boolean hasConsensus)

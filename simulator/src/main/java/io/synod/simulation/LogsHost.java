@@ -15,7 +15,7 @@ import io.synod.NamedLogs;
 /** The simulated process of a program in a {@link LogsSimulation}. Each restart gets a new host. */
 public interface LogsHost
 {
-    /** Returns the program's number, counting from 1, which survives restarts; 0 at the start and at the end. */
+    /** Returns the program's number, from 1, which survives restarts; 0 for {@code atStart} and {@code atEnd}. */
     int number();
 
     /**
@@ -68,15 +68,15 @@ public interface LogsHost
     void stopLeader(String log, Duration duration);
 
     /**
-     * Returns the sequence of the last command that a log has decided, as a backup would note it.
+     * Returns the sequence of the last command that a log has decided, as a backup would record it.
      *
      * @param log the log's name.
      */
     long lastSequence(String log);
 
     /**
-     * Restores the cluster from a backup: cuts each log, drops the logs that are not named, and restarts all replicas.
-     * Commands in flight end with an unknown outcome.
+     * Restores the cluster from a backup: removes the end of each log, drops the logs that are not named, and restarts
+     * all replicas. Commands in flight end with an unknown outcome.
      *
      * @param sequences the last command to keep, by the name of the log.
      * @throws UnsupportedOperationException unless the simulation runs {@link LogsSimulation#withoutConsensus}.

@@ -94,7 +94,7 @@ public final class LogsSimulation
     }
 
     /**
-     * Sets a program that runs alone, before the other programs and before any fault but lost messages.
+     * Sets a program that runs alone, before the other programs. The only faults at that time are lost messages.
      *
      * @param program returns a future that completes when it has finished. It must not block.
      * @return this.
@@ -109,7 +109,8 @@ public final class LogsSimulation
      * Adds programs that run concurrently, under faults. They follow the rules of a {@link Program}.
      *
      * @param count   the number of programs.
-     * @param program starts a program, initially and after every crash, and returns a future for its end.
+     * @param program starts a program, initially and after every crash, and returns a future that completes when it has
+     *     finished.
      * @return this.
      */
     public LogsSimulation programs(final int count, final Function<LogsHost, CompletableFuture<?>> program)
@@ -133,7 +134,8 @@ public final class LogsSimulation
 
     /**
      * Adds the state machines, logs and programs of another simulation, so that both workloads share the nodes and
-     * their faults. The added programs get the next numbers. Its first and last programs run after those of this one.
+     * their faults. The added programs get the next numbers. The other simulation's {@link #atStart} and {@link #atEnd}
+     * programs run after this simulation's.
      *
      * @param other is not changed. Its other settings are ignored.
      * @return this.

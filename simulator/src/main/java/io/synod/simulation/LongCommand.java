@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/** A program has sent a command that is too long for this run, whose logs are small so that they get truncated. */
+/**
+ * Aborts a run in which a program has sent a command above the length limit. The limit is low, so that logs are small
+ * and get truncated. The run is then repeated with a higher limit.
+ */
 final class LongCommand extends Error
 {
     private static final long serialVersionUID = 1L;

@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** One instance of the user's state machine, and what it does with each command. */
+/** Calls one instance of the user's state machine, and captures its answers, timers, digests and snapshots. */
 final class MachineInstance<M extends ReplicatedStateMachine> implements ReplicatedStateMachine.Timers
 {
     static final long CANCELLED = Long.MIN_VALUE;

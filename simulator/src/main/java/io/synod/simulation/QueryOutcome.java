@@ -4,8 +4,8 @@ package io.synod.simulation;
 import java.nio.ByteBuffer;
 
 /**
- * What a state machine does with a query: its answer and what it throws, each null if there is none, and whether it
- * wants to answer later.
+ * The outcome of a query: the state machine's answer and exception, each null if there is none, and whether it asked to
+ * defer the answer.
  */
 record QueryOutcome(ByteBuffer answer, RuntimeException thrown, WatchedQuery.Delay delay)
 {

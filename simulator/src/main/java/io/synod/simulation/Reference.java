@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The commands in their order, with the expected outcome of each. The outcomes come from state machines outside the
- * cluster, and the members are compared with them. Two instances apply every command, and a third is repeatedly
- * restored from snapshots of the first.
+ * The expected behaviour in a run: the log's events in order, with the outcome of each. The outcomes come from state
+ * machines outside the cluster, and the members are compared with them. Two instances apply every event, and a third is
+ * repeatedly restored from snapshots of the first.
  */
 final class Reference<M extends ReplicatedStateMachine>
 {

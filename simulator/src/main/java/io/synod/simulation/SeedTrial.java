@@ -121,7 +121,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
     }
 
-    /** Programs' requests are not drawn in advance, so they cannot be left out. */
+    /** Records a request for shrinking. Programs' requests are not drawn in advance, so they cannot be left out. */
     private void onAsked(final Workload kept, final Name name)
     {
         if (kept.programOf(name.client()) <= 0)

@@ -31,7 +31,7 @@ abstract class SimulatedCatalog
     /** The logs that can be used now, in the order of their names. */
     abstract List<SimulatedLog> all();
 
-    /** Ends the faults that have no duration. */
+    /** Ends the faults that would otherwise last forever. */
     abstract void calm();
 
     /** Runs the last checks, after all programs have finished. */

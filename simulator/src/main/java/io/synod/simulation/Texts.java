@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 
 import io.synod.simulator.Fault;
 
-/** Formats bytes and times for failure reports. */
+/** Formats bytes, times and faults for failure reports. */
 final class Texts
 {
     private static final int MAX_BYTES = 32;

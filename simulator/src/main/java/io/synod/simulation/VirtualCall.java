@@ -10,7 +10,7 @@ import io.synod.ReplicatedStateMachine;
 final class VirtualCall
     implements ReplicatedStateMachine.Command, ReplicatedStateMachine.Query, ReplicatedStateMachine.Reply
 {
-    /** Not 0, so that a state machine that ignores the offset fails. */
+    /** The payload's offset. It is not 0, so that a state machine that ignores the offset fails. */
     private static final int OFFSET = 3;
 
     private final UnsafeBuffer buffer;

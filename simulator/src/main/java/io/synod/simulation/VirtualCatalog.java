@@ -16,7 +16,7 @@ import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** The catalog of a run without consensus: a map. */
+/** The catalog of a run without consensus, which is only a map from names to logs. */
 final class VirtualCatalog extends SimulatedCatalog
 {
     private final Map<String, VirtualLog> logs = new TreeMap<>();

@@ -22,7 +22,7 @@ final class VirtualLog extends SimulatedLog
 {
     private static final long EPOCH_NS = 1_700_000_000_000L * VirtualWorld.MS;
 
-    /** The state after {@code index} entries. */
+    /** A snapshot of the state machine and its timers after {@code index} entries. */
     @SuppressWarnings("ArrayRecordComponent")
     record Image(int index, byte[] state, Map<Long, Long> timers)
     {
@@ -193,7 +193,7 @@ final class VirtualLog extends SimulatedLog
         return replicas.get(world.random.nextInt(replicas.size()));
     }
 
-    /** The old leader learns only later that it has been replaced. */
+    /** Leaves the log without a leader for a while. The old leader learns only later that it has been replaced. */
     private void depose(final long durationNs)
     {
         final VirtualReplica old = leader;

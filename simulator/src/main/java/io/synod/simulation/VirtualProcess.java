@@ -19,13 +19,13 @@ import io.synod.OrderedLog;
 import io.synod.simulator.SimExecutor;
 
 /**
- * A program or a replica from one start to the next crash. Its tasks and its connections to the logs pause and die
- * together.
+ * The simulated process of a program or a replica, from one start to the next crash. Its tasks and its connections to
+ * the logs pause and die together. Subclasses implement its requests to the catalog.
  */
 abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {
     final SimExecutor executor = new SimExecutor(this);
-    /** The node on which it runs, or {@link WholeNodes#OUTSIDE}. */
+    /** The node on which the process runs, or {@link WholeNodes#OUTSIDE}. */
     final int nodeId;
     final SimulatedCatalog catalog;
     private final VirtualWorld world;

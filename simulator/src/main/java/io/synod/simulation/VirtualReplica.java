@@ -53,7 +53,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         onDecided(log.entries.size());
     }
 
-    /** Installs the latest snapshot, as a replica does that restarts or lags behind the start of the log. */
+    /** Installs the latest snapshot, like a replica that restarts, or that needs entries which were truncated. */
     void installImage()
     {
         if (log.image != null && log.image.index() >= applied)
@@ -132,7 +132,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         }
     }
 
-    /** A frozen snapshot is written after some further commands, as on a real member. */
+    /** Takes a snapshot. A frozen one is written only after some further commands, as on a real member. */
     private void takeSnapshot(final VirtualEntry entry)
     {
         writeSnapshot();

@@ -19,7 +19,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.NamedLogs;
 import io.synod.simulator.WholeNodes;
 
-/** Starts the programs of one run, and injects the faults. */
+/** Starts the programs of one run of a {@link LogsSimulation}, and injects the faults. */
 final class VirtualRun
 {
     private final VirtualWorld world;
@@ -39,7 +39,7 @@ final class VirtualRun
         world.runUntil(running::isEmpty);
     }
 
-    /** Each run has its own mix of faults, because some bugs show only while other faults are absent. */
+    /** Runs programs under a random subset of the faults, because some bugs show only while others are absent. */
     void together(final List<Function<LogsHost, CompletableFuture<?>>> programs)
     {
         world.beginFaultPeriod();

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import io.synod.Subscription;
 
 /**
- * Lets a subscription's handler wait for a query of its own log, as the reader of an appender's target does. Blocking
- * throws in a simulation, which ends the poll. Once the result has arrived, a later poll delivers the command again,
- * and the repeated query returns that result.
+ * Lets a subscription's handler block on a query of its own log, as a {@link io.synod.MachineKind#reader} may do. In a
+ * simulation, blocking throws an exception, which ends the poll. Once the result has arrived, a later poll delivers the
+ * command again, and the repeated query returns that result.
  */
 final class WaitingSubscription implements Subscription
 {

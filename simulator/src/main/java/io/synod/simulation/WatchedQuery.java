@@ -18,7 +18,7 @@ final class WatchedQuery implements ReplicatedStateMachine.Query
     private final CallBuffer callBuffer;
     private Delay delay = Delay.NOT_WANTED;
 
-    /** Members and reference instances get different bytes before the query's offset; see {@link CallBuffer}. */
+    /** With {@code isMember}, different bytes precede the query in its buffer; see {@link CallBuffer}. */
     WatchedQuery(final ReplicatedStateMachine.Query query, final boolean isMember)
     {
         this.query = query;

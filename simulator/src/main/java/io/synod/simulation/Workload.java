@@ -24,7 +24,7 @@ record Workload(
         return Stream.of(commands, queries).flatMap(List::stream).mapToInt(List::size).sum();
     }
 
-    /** Bytes of the longest command or query. */
+    /** The length of the longest command or query. */
     int longest()
     {
         return Stream.of(commands, queries).flatMap(List::stream).flatMap(List::stream)

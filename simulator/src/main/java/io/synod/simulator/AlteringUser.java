@@ -28,7 +28,7 @@ final class AlteringUser
     private final SimRandom random;
     /** For each operator, the number of its last alteration that has succeeded. */
     private final Map<String, Integer> confirmed = new TreeMap<>();
-    /** 0 until the log exists. */
+    /** The log's id; 0 until the log exists. */
     private int id;
     private LogClient log;
     private int altering;
@@ -83,7 +83,7 @@ final class AlteringUser
             "Z4", "an alteration of a log is lost", id, number));
     }
 
-    /** Appends a command, and checks that the log has kept all that it has acknowledged. */
+    /** Appends a command, and checks that the log still has every command that it acknowledged before. */
     CompletableFuture<?> append()
     {
         final long before = whole.checker.acknowledged(id);
@@ -102,7 +102,7 @@ final class AlteringUser
         return acknowledged;
     }
 
-    /** Returns what this user still waits for, or null. */
+    /** Describes what this application still waits for; null if nothing. */
     String pending()
     {
         checkAlterations();

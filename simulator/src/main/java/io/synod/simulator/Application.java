@@ -13,7 +13,7 @@ import io.synod.annotation.Internal;
 @Internal
 public interface Application extends ClientListener, MachineSource
 {
-    /** A fault is about to be injected or healed. */
+    /** Called before a fault is injected or healed. */
     void onFault(Fault fault);
 
     /** Called after each event, to throw any failure that was recorded during the event. */
@@ -36,7 +36,7 @@ public interface Application extends ClientListener, MachineSource
     /** Reports an event in a process. The text is a phrase that follows the client's name in the report. */
     void onProcess(int client, String event);
 
-    /** A program has failed. Must not throw, because the program could catch the exception. */
+    /** Called when a program has failed. Must not throw, because the program could catch the exception. */
     void onProgramFailed(int client, Throwable thrown);
 
     /** Reports a program that should have finished, but has not. */

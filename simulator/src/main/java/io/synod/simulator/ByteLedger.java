@@ -22,9 +22,9 @@ import io.synod.simulator.check.ChosenLog;
 import io.synod.transport.PeerAdapter;
 
 /**
- * Counts the bytes that {@link SimPipes} carry to one member, for the bound B4. The member needs one copy of each
- * chosen entry. Each further copy counts against the bound, unless a rule of the protocol accounts for that specific
- * copy ({@code docs/internals/protocol-timers.md}).
+ * Counts the bytes that {@link SimPipes} carry to one member, for the traffic bound B4 of {@link WideAreaRun}. The
+ * member needs one copy of each chosen entry. Each further copy counts against the bound, unless a rule of the protocol
+ * accounts for that specific copy ({@code docs/internals/protocol-timers.md}).
  */
 final class ByteLedger
 {
@@ -40,8 +40,8 @@ final class ByteLedger
     }
 
     /**
-     * The first frame that carries an entry in a channel. {@code topBallot} is the highest ballot of any accept until
-     * then.
+     * The first frame that carries an entry in a channel. {@code topBallot} is the highest ballot of any accept sent
+     * until then. A fill is the response to a fetch.
      */
     record Copy(
         int from, Channel channel, long slot, long origin, long topBallot, int length, long sentNs, long arrivesNs)
@@ -57,7 +57,7 @@ final class ByteLedger
     private final Map<Long, List<Copy>> copies = new HashMap<>();
     /** When the member first asked for each slot. */
     private final Map<Long, Long> askedNs = new HashMap<>();
-    /** By peer: when it sent the oldest heartbeat that was still queued in its stream at the member's last fetch. */
+    /** For each peer, when it sent the oldest heartbeat that was still queued at the last repeated fetch. */
     private final Map<Integer, Long> uninformedSinceNs = new HashMap<>();
     private final Map<Integer, Queue<Long>> queuedHeartbeats = new HashMap<>();
     private int generation;
@@ -144,7 +144,7 @@ final class ByteLedger
         bytes -= copies.get(copy.slot).remove(copy) ? copy.length : 0;
     }
 
-    /** A peer has started or died. Copies that it had queued but not delivered do not count. */
+    /** Called when a peer starts or crashes. Copies that it had queued but not delivered are not counted. */
     void onStreamLost(final int from, final long nowNs)
     {
         queuedHeartbeats.getOrDefault(from, new ArrayDeque<>()).clear();

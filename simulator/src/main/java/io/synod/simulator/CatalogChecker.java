@@ -23,9 +23,9 @@ final class CatalogChecker
         SimCluster formation;
         Group group;
         long acknowledged;
-        /** The fewest voters that the catalog has ever wanted. */
+        /** The smallest number of voters that the catalog has ever planned for the log. */
         int fewestWanted = Integer.MAX_VALUE;
-        /** The epoch with which the last recovery has continued the log; 0 if there was none. */
+        /** The first membership epoch after the log's last recovery from a survivor; 0 if there was no recovery. */
         int firstEpoch;
     }
 
@@ -68,7 +68,7 @@ final class CatalogChecker
         state.group = group;
     }
 
-    /** Records that a survivor continues a log. Returns false if a later recovery has superseded this one. */
+    /** Records a log's recovery from one surviving replica. Returns false if a later one has superseded it. */
     boolean onContinued(final int id, final SimCluster formation, final Group group)
     {
         final DecidedState state = stateOf(id);

@@ -33,7 +33,7 @@ final class CatalogNode implements Replicas
     final NavigableMap<Integer, CatalogReplica> directories = new TreeMap<>();
     final CatalogSalvage salvage;
 
-    /** Null if the node reports no zone and no priority. */
+    /** The node's zone and priority; null if it reports none. */
     Site site;
 
     private final WholeNodes whole;
@@ -65,8 +65,8 @@ final class CatalogNode implements Replicas
     }
 
     /**
-     * Starts this node with an empty disk, if it is among the main log's initial members, {@code founders}. If that set
-     * is empty, the node starts too, and asks to join the running cluster.
+     * Starts this node with an empty disk, if it is among the main log's initial members, {@code founders}. If {@code
+     * founders} is empty, the node starts and asks to join the running cluster.
      */
     void install(final long founders)
     {
@@ -81,7 +81,7 @@ final class CatalogNode implements Replicas
         }
     }
 
-    /** Stops the node for good, and loses its disk. */
+    /** Stops the node permanently, and erases its disk. */
     void erase()
     {
         isInUse = false;
@@ -137,13 +137,13 @@ final class CatalogNode implements Replicas
         return isRunning() ? readiness.look(agent.catalog(), node.clock.localNs()) : "the node is down";
     }
 
-    /** The nodes that get pulses. */
+    /** The nodes to which this node sends pulses (heartbeats that cover all logs). */
     long peers()
     {
         return directories.get(WholeNodes.MAIN_LOG).membership().members();
     }
 
-    /** Runs before the members start. */
+    /** Called each time the node starts, before its members do. */
     void onStart()
     {
         formedAtStart = whole.logs().stream().map(LogInfo::id).toList();

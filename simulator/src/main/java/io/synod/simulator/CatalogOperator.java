@@ -14,7 +14,9 @@ import io.synod.quorum.Group;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
-/** Adds, removes and replaces {@link WholeNodes} through the main log, one at a time, and lets their disks fail. */
+/**
+ * Simulates an operator who adds, removes and replaces {@link WholeNodes}, one at a time. Also injects disk failures.
+ */
 final class CatalogOperator
 {
     private static final long STEP_NS = 50_000_000L;
@@ -86,7 +88,7 @@ final class CatalogOperator
         }
     }
 
-    /** Draws whether a fault is aimed at a rare moment. Runs with other workloads leave these faults out. */
+    /** Draws whether to inject a fault at a rare, critical moment. Only runs that may lose logs have such faults. */
     private boolean drawTargetedFault(final double probability)
     {
         return !whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(probability);
@@ -167,7 +169,7 @@ final class CatalogOperator
             .forEach(entry -> doomed.add(entry.name()));
     }
 
-    /** The main log and the catalog must survive. So must all other logs, unless the settings allow their loss. */
+    /** A disk may be lost only if the main log and the catalog survive. Only some runs may lose other logs. */
     private boolean mayLoseDisk(final CatalogNode node)
     {
         final CatalogEntry catalog = whole.checker.entries.get(Catalog.ID);
@@ -178,14 +180,14 @@ final class CatalogOperator
             .noneMatch(entry -> isAtRisk(entry, node.id, MemberSet.without(intact(entry.id()), node.id))));
     }
 
-    /** A log that loses a replica in the middle of a change may not survive either. */
+    /** Whether a node's loss may destroy a log: too few voters stay intact, or its membership is changing. */
     private static boolean isAtRisk(final CatalogEntry entry, final int node, final long intact)
     {
         return MemberSet.contains(entry.nodes(), node) &&
             (!entry.isSettled() || MemberSet.size(intact) <= MemberSet.size(entry.actual().voters()) / 2);
     }
 
-    /** The voters that have their directories, and know the membership durably. */
+    /** The voters that still have their directories, and have durably stored the current membership. */
     private long intact(final int id)
     {
         final Group group = whole.checker.membershipOf(id);
@@ -245,7 +247,7 @@ final class CatalogOperator
         whole.events.after(noticeNs + whole.random.exponential(4 * STEP_NS), () -> remove(node));
     }
 
-    /** The node is shut down once the remaining voters know of its removal. Often a new node takes its id at once. */
+    /** Removes a node, and shuts it down once the remaining voters know. Often a new node takes its id at once. */
     private void remove(final CatalogNode node)
     {
         isBusy = true;
@@ -265,7 +267,7 @@ final class CatalogOperator
             whole.checker.onRemoved(node.id);
             if (drawTargetedFault(0.4))
             {
-                // An earlier request may have reached a former leader.
+                // Stall the leader, or a former leader that an earlier request may have reached.
                 final CatalogNode asked = whole.random.pick(whole.machines);
                 final boolean isWaiting = asked.isRunning() && !asked.mayRemove(node.id);
                 stall(isWaiting ? asked : leader);

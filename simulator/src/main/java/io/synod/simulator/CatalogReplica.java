@@ -19,9 +19,9 @@ import io.synod.replica.ReplicaView;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * One node's directory of one log in {@link WholeNodes}. Forming and joining a log use files in production. Here they
- * are modelled: a directory inspects its peers' directories directly, if the links work. Once it has formed or joined
- * the log, the directory has a {@link SimMember}.
+ * One node's directory of one log in {@link WholeNodes}. A replica either forms a new log with the other initial
+ * members (the founders), or joins an existing log. Both are only modelled here: a directory inspects its peers'
+ * directories directly, if the links work. Once it has formed or joined the log, the directory has a {@link SimMember}.
  */
 final class CatalogReplica
 {
@@ -32,9 +32,9 @@ final class CatalogReplica
     private final WholeNodes whole;
     private final int nodeId;
     private final int incarnation;
-    /** Null for the main log. */
+    /** The log's entry in the catalog; null for the main log. */
     private CatalogEntry entry;
-    /** Empty if the replica joins its log. */
+    /** The log's initial members; empty if the replica joins an existing log. */
     private long founders;
     private boolean leadsFirst;
     private boolean isRefused;
@@ -42,7 +42,7 @@ final class CatalogReplica
     private SimCluster log;
     /** The newest membership that the replica would still know after a crash. */
     private LogMembership membership = LogMembership.NONE;
-    /** Why the replica has stopped for good; null if it has not. */
+    /** Why the replica has stopped permanently; null if it has not. */
     private String failure;
     private boolean isDamaged;
     /** The contents of a failed replica's files; null if they cannot be read. */
@@ -84,7 +84,7 @@ final class CatalogReplica
         }
     }
 
-    /** Returns null if nothing can be read. */
+    /** Returns what a recovery could read from this directory; null if nothing can be read. */
     Remains remains()
     {
         if (!isRunning())
@@ -129,7 +129,7 @@ final class CatalogReplica
         return failure != null;
     }
 
-    /** Makes this new directory the only voter of a log that continues from another directory's remains. */
+    /** Makes this new directory the only voter of a log that is recovered from another directory's contents. */
     void continueAlone(final CatalogEntry newEntry, final Remains old, final int epoch)
     {
         entry = newEntry;
@@ -145,7 +145,7 @@ final class CatalogReplica
         return isRunning() && log.equals(formation);
     }
 
-    /** The node has crashed. After its restart, a founder that was refused tries again. */
+    /** Called when the node crashes. A founder that was refused tries again after the restart. */
     void onCrash()
     {
         isRefused = false;

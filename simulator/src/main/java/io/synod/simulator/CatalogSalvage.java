@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.Salvage;
 
-/** Models how a {@link CatalogNode} sets directories aside and rebuilds them. Each change is atomic. */
+/** Models how a {@link CatalogNode} moves damaged directories away and recovers logs. Each change is atomic. */
 final class CatalogSalvage implements Salvage
 {
     private final WholeNodes whole;

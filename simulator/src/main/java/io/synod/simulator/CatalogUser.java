@@ -13,7 +13,10 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.simulator.check.Violation;
 
-/** An application in a {@link CatalogRun} that creates one name, appends to it, drops it, and starts again. */
+/**
+ * An application in a {@link CatalogRun} that creates a log with a fixed name, appends to it, drops it, and starts
+ * again.
+ */
 final class CatalogUser
 {
     private static final long PAUSE_NS = 500_000_000L;
@@ -23,7 +26,7 @@ final class CatalogUser
     private final CatalogClient catalog;
     private final double dropChance;
 
-    /** 0 while the log does not exist. */
+    /** The log's id; 0 while the log does not exist. */
     private int id;
     private LogClient log;
     private boolean isWaiting;
@@ -47,7 +50,7 @@ final class CatalogUser
         return isServed && !isWaiting && recoveries == 0 && id != 0 && !isDoomed();
     }
 
-    /** The log may have lost its majority, so it must be dropped or recovered. */
+    /** Whether the log may have lost its majority, so that it must be dropped or recovered. */
     private boolean isDoomed()
     {
         return whole.operator.doomed.contains(name);
@@ -119,7 +122,7 @@ final class CatalogUser
             }));
     }
 
-    /** Continues the log from its best survivor, if it has one and no majority. */
+    /** Recovers the log from its best surviving replica, if it has one and has lost its majority. */
     private CompletableFuture<LogSurvivors> recover(final LogSurvivors found)
     {
         final LogSurvivors.Replica best = found.best().orElse(null);
@@ -154,7 +157,7 @@ final class CatalogUser
             }));
     }
 
-    /** Call this when the nodes have settled. */
+    /** Checks that a healthy log cannot be recovered. Call this when the nodes have settled. */
     void examineHealthyLog()
     {
         recoveries++;

@@ -9,7 +9,7 @@ import io.synod.annotation.Internal;
 @Internal
 public interface ClientListener
 {
-    /** A client has begun a session. {@code numbers} maps a command's place in the session, from 1, to its number. */
+    /** Called when a session begins. {@code numbers} maps a command's index in the session, from 1, to its number. */
     default void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
     {
     }

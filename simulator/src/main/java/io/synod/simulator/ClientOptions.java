@@ -56,7 +56,7 @@ public record ClientOptions(
             1, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, spoilt, faults / 4);
     }
 
-    /** One appender and no limit on connections, to leave room for clients of other kinds. */
+    /** Returns a copy with one appender, and enough connections for clients of other kinds. */
     ClientOptions withSpareConnections()
     {
         return new ClientOptions(

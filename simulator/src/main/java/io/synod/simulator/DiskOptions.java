@@ -10,7 +10,7 @@ import io.synod.quorum.Membership;
  * The disk settings that are drawn from a seed.
  *
  * @param segmentLength    bytes per journal file.
- * @param durability       of the journals. With {@code WRITTEN}, processes crash but machines never lose power.
+ * @param durability the journals' durability. With {@code WRITTEN}, processes crash but machines never lose power.
  * @param rotten           bit set of the members whose disks corrupt durable data. The others still form a quorum.
  * @param rots             number of such corruptions.
  * @param keptLength       bytes of the log that are retained; {@code Long.MAX_VALUE} if it is never truncated.

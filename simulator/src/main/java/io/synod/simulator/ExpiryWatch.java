@@ -44,7 +44,7 @@ final class ExpiryWatch
         }
     }
 
-    /** The member has consumed a client frame. Only keep-alives are recorded as activity. */
+    /** Called when the member has consumed a client's frame. Only keep-alives are recorded as activity. */
     void onFrame(final DirectBuffer frame)
     {
         final int templateId = frame.getShort(ClientHeaderDecoder.templateIdEncodingOffset());

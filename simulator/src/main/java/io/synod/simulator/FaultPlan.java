@@ -14,8 +14,8 @@ import io.synod.annotation.Internal;
 public final class FaultPlan
 {
     private static final int SHAPES = 9;
-    /** Makes a fault last longer than the run. */
-    private static final int FOR_GOOD = 1000;
+    /** A multiple of the fault phase's length that makes a fault outlast the run. */
+    private static final int FOREVER = 1000;
 
     private final SimOptions options;
     private final long timeoutNs;
@@ -139,7 +139,7 @@ public final class FaultPlan
         if (options.otherFaults() > 0 && random.chance(0.3))
         {
             repeat(random.between(1, options.memberCount()),
-                () -> add(Fault.Kind.FULL_DISK, random, 0, FOR_GOOD * options.safetyNs()));
+                () -> add(Fault.Kind.FULL_DISK, random, 0, FOREVER * options.safetyNs()));
         }
     }
 

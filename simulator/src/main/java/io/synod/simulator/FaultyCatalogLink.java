@@ -11,7 +11,7 @@ import io.synod.catalog.CatalogLink;
  * A connection to the catalog of {@link WholeNodes}. Until the nodes are healed, some requests are late, and some
  * responses to commands are lost.
  *
- * @param repeats whether commands may also arrive a second time, as they do when an agent has given up on them.
+ * @param repeats whether commands may also arrive a second time, as they do when an agent resends them after a timeout.
  */
 record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) implements CatalogLink
 {

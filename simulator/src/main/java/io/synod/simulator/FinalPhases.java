@@ -15,9 +15,9 @@ final class FinalPhases
 {
     private static final int PAUSES = 4;
     private static final double CHANCE = 0.3;
-    /** Limits the attempt: if the log is truncated, the disk may never fill up. */
+    /** The maximum number of entries appended to fill a disk. If the log is truncated, the disk may never fill up. */
     private static final int MAX_ENTRIES = 1000;
-    /** Allows for waiting on a segment file that might only be late, and for several handover attempts. */
+    /** The time for a handover, which includes waiting for a late segment file, and several attempts. */
     private static final int LEADER_TIMEOUTS_TO_HAND_OVER = 20;
 
     private final SimCluster cluster;
@@ -67,7 +67,7 @@ final class FinalPhases
         return membership.countVoters(left & ~full) >= membership.quorum().both();
     }
 
-    /** Returns false if the disk is not full after many entries. */
+    /** Fills a leader's disk, and returns whether it stepped down. False if the disk is not full after many entries. */
     private boolean fillsUp(final SimMember leader)
     {
         leader.disk.fill(Long.MAX_VALUE / 4);

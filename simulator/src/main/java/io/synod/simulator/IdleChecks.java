@@ -12,11 +12,11 @@ import io.synod.replica.ReplicaView;
 import io.synod.simulator.check.Violation;
 
 /**
- * The rules for logs that sleep:
+ * Checks the rules for idle logs, whose replicas sleep: they take no steps, and rely on their nodes' heartbeats.
  * <ul>
- * <li>V10: a log gets a leader while a quorum is connected, also if no client touches it.
- * <li>V11: every replica notices a dead node half a leader timeout after a busy one would.
- * <li>V12: a doubt about heartbeats, or a pause of all nodes, causes no election.
+ * <li>V10: a log gets a leader while a quorum is connected, even if no client uses it.
+ * <li>V11: every replica notices a dead node at most half a leader timeout later than a busy replica would.
+ * <li>V12: neither a node's revocation of its logs' heartbeats nor a pause of all nodes causes an election.
  * <li>B5: a log without clients falls asleep, and then has no steps and no messages.
  * <li>B6: a log sleeps only when its work is done, and each replica knows the present state of its peers.
  * </ul>
@@ -24,7 +24,7 @@ import io.synod.simulator.check.Violation;
 final class IdleChecks
 {
     private static final int TIMEOUTS_TO_LEAD = 10;
-    /** A leader may wait for 640 reviews before it hands over to a better priority. */
+    /** The time to fall asleep. A leader may wait for 640 checks before it hands over to a better priority. */
     private static final int TIMEOUTS_TO_SLEEP = 1500;
     private static final long LONGEST_ALARM_NS = 1_000_000_000L;
 
@@ -71,14 +71,14 @@ final class IdleChecks
         nodes.logs.forEach(log -> awaitLeader(log, connected));
     }
 
-    /** Waits until the connected members follow one of them, if they are a quorum. */
+    /** Waits until the connected members agree on a leader among themselves, if they are a quorum. */
     void awaitLeader(final SimCluster log, final long connected)
     {
         final Membership membership = log.chosen.membership();
         final long running = log.setOf(member -> member.isAlive() && log.isIn(connected, member));
         final boolean isAnyCutOff = log.setOf(SimMember::isAlive) != running;
         if (membership.countVoters(running) >= membership.quorum().both() &&
-            // A leader that decides alone may continue where it is cut off.
+            // A leader whose quorum is only itself may keep leading while it is cut off.
             !(isAnyCutOff && membership.quorum().phase2() == 1))
         {
             check(await(TIMEOUTS_TO_LEAD, () -> isLed(log, running)), "V10", "no leader", log);

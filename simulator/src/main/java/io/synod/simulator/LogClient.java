@@ -48,7 +48,7 @@ public final class LogClient
     private final Map<Integer, Request> waiting = new TreeMap<>();
     /** The numbers of the requests that wait for a connection, or for capacity in the session. */
     private final Queue<Integer> unsent = new ArrayDeque<>();
-    /** Both are null while there is no connection. */
+    /** The links and the session are null while there is no connection. */
     private NodeLinks links;
     private SimSession session;
     private boolean isPollScheduled;
@@ -145,7 +145,7 @@ public final class LogClient
                 hasCapacity = hasCapacity && session.submit(number, request.bytes()) && unsent.remove(number);
             }
         }
-        // Sends the queries that were just asked.
+        // Send the queries that were just added.
         session.core.work();
         session.core.flush();
     }

@@ -17,7 +17,7 @@ import io.synod.role.Limits;
 import io.synod.role.Timing;
 
 /**
- * The plan of a run with hosted state machines.
+ * The plan of a run whose members run state machines.
  *
  * @param seed     determines everything that the other fields leave open.
  * @param longest  length of the longest command or query, including omitted ones.
@@ -42,7 +42,7 @@ public record MachinePlan(
     /** Connections reserved for each program: one for each kind of request that its log offers. */
     private static final int CONNECTIONS = 3;
     private static final double MAX_RATE = 1.1;
-    /** Kept low, because programs may assume that clocks do not jump repeatedly while they hold a lease. */
+    /** The maximum number of clock jumps. It is low, because programs may assume few jumps during one lease. */
     private static final int MAX_CLOCK_STEPS = 2;
     private static final int MAX_DEPOSED = 8;
     private static final int MAX_RESTORES = 2;
@@ -101,7 +101,7 @@ public record MachinePlan(
         return hasOnlyPrograms ? new SimRandom(seed, "length").pick(1, 2, 8) : 1;
     }
 
-    /** The faults of this run, in order of time. Those with the same number belong together. */
+    /** The faults of this run, in order of time. Those with the same number are parts of one fault. */
     public List<Fault> faults()
     {
         final SimOptions options = options();
@@ -164,7 +164,7 @@ public record MachinePlan(
             faults.add(new Fault(number, timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
             faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, next, 0, 0));
             faults.add(new Fault(number, timeNs + durationNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
-            // Otherwise querying clients would find the new leader as soon as writing clients do.
+            // Cut querying clients off from the new leader, or they would find it as soon as writing clients do.
             for (int asker = 0; asker < queries.size(); asker++)
             {
                 faults.add(

@@ -9,7 +9,7 @@ import io.synod.annotation.Internal;
 import io.synod.simulator.check.Violation;
 
 /**
- * One run of a cluster whose members host state machines. Clients send commands and queries while members and links
+ * One run of a cluster whose members run state machines. Clients send commands and queries while members and links
  * fail. Then all faults are healed: every client must get its answers, every program must finish, and every member must
  * apply the whole log.
  */
@@ -17,7 +17,7 @@ import io.synod.simulator.check.Violation;
 public final class MachineRun
 {
     private static final int LEADER_TIMEOUTS_TO_END = 200;
-    /** Programs may have to wait for each other. */
+    /** The time that programs get to finish after the faults. It is long, because they may wait for each other. */
     private static final long PROGRAMS_TO_END_NS = 180_000_000_000L;
 
     private final Application application;

@@ -4,8 +4,8 @@ package io.synod.simulator;
 import io.synod.annotation.Internal;
 
 /**
- * The settings shared by all runs of one hosted state machine. {@code hasSteadyClocks} disables clock jumps,
- * {@code hasAnyConsistency} allows stale queries, and {@code hasRestores} adds restores from backups.
+ * The settings shared by all runs of one state machine. {@code hasSteadyClocks} disables clock jumps, {@code
+ * hasAnyConsistency} allows stale queries, and {@code hasRestores} adds restores from backups.
  */
 @Internal
 public record MachineSettings(

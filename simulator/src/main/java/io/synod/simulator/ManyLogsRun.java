@@ -8,10 +8,10 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 
 /**
- * A run of {@link SimNodes} that tests pulses and sleeping replicas. It places three logs itself, with any quorums and
- * without the catalog: a busy log, one that is used now and then, and one that no client touches. <p> The first phase
- * has all faults of {@link SimRun}. Then the clients leave, and single faults are injected into sleeping logs.
- * {@link IdleChecks} has the additional checks.
+ * A run of {@link SimNodes} that tests idle logs, whose replicas sleep while their nodes exchange heartbeats (pulses)
+ * for them. It places three logs itself, with any quorums and without the catalog: a busy log, one that is used now and
+ * then, and one that no client uses. <p> The first phase has all faults of {@link SimRun}. Then the clients leave, and
+ * single faults are injected into sleeping logs. {@link IdleChecks} has the additional checks.
  */
 @Internal
 public final class ManyLogsRun
@@ -19,7 +19,7 @@ public final class ManyLogsRun
     private static final int ROUNDS = 3;
     private static final int MAX_NODES = 5;
     private static final int BURST = 70;
-    private static final long FOR_GOOD_NS = 1L << 50;
+    private static final long FOREVER_NS = 1L << 50;
 
     private final SimOptions options;
     private final SimNodes nodes;
@@ -34,7 +34,7 @@ public final class ManyLogsRun
     {
         options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
-        // Corruption is placed by the journal's own durable position, which lags with a write-ahead file.
+        // No write-ahead file if records are corrupted: Rot uses the journal's durable position, which would lag.
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
         nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
@@ -91,7 +91,7 @@ public final class ManyLogsRun
         return run.nodes.report(seed, SimRun.failureOf(run::runPhases));
     }
 
-    /** The plan of the first log has the faults of the nodes and links. In the others, a crash stops one replica. */
+    /** Schedules a log's faults. Only those of the first log affect whole nodes and their links. */
     private void planFaults(final SimCluster log, final boolean isFirst, final double share)
     {
         final FaultInjector injector = new FaultInjector(log);
@@ -161,7 +161,7 @@ public final class ManyLogsRun
             checks.awaitLeaders(allMembers);
             if (random.chance(0.3))
             {
-                // The leader restarts its streams, and no later entry is acknowledged.
+                // A new membership makes the leader restart replication, with no later entry for peers to acknowledge.
                 log.operator.renew();
             }
             checks.awaitSleep(allMembers);
@@ -176,7 +176,7 @@ public final class ManyLogsRun
         {
             case 0, 1 ->
             {
-                node.crash(FOR_GOOD_NS);
+                node.crash(FOREVER_NS);
                 checks.awaitNotice(member.memberId);
                 checks.awaitLeaders(others);
                 checks.awaitSleep(others);
@@ -185,7 +185,7 @@ public final class ManyLogsRun
             case 2 -> cutOff(member.memberId, others);
             case 3 ->
             {
-                member.crash(FOR_GOOD_NS);
+                member.crash(FOREVER_NS);
                 revokeMany(member.memberId, random.pick(0, BURST));
                 checks.awaitLeader(log, others);
                 member.mend();
@@ -212,7 +212,10 @@ public final class ManyLogsRun
         nodes.network.healAll();
     }
 
-    /** Revokes more logs than one pulse can list, as dropping many logs at once does. That puts all logs in doubt. */
+    /**
+     * Revokes the standing heartbeats of a node's logs. If there are more than one pulse can list, as when many logs
+     * are dropped at once, the peers must distrust the heartbeats of all logs.
+     */
     private void revokeMany(final int memberId, final int count)
     {
         nodes.logs.stream().map(log -> log.member(memberId)).filter(SimMember::isAlive).findFirst().ifPresent(member ->

@@ -28,16 +28,16 @@ final class NodeDisk extends SimPart
     private boolean isMended;
     private long syncs;
 
-    /** {@code onFailed} crashes the node. */
+    /** Creates an empty disk. {@code onFailed} must crash the node. */
     NodeDisk(final int memberId, final SimOptions options, final EventQueue events, final Runnable onFailed)
     {
         super(options, events, new SimRandom(options.seed(), "node disk" + memberId));
         this.onFailed = onFailed;
-        // Small, so that checkpoints are frequent, and some records are too long for a frame.
+        // The file is small, so that checkpoints are frequent, and some records are too long for a frame.
         ringLength = random.pick(16, 32, 128) << 10;
     }
 
-    /** Writes the frames back into the journals, by log id. Returns false if the node has crashed meanwhile. */
+    /** Replays the write-ahead file into the journals, by log id. Returns false if the node crashes meanwhile. */
     boolean open(final Map<Integer, SimDisk> journals)
     {
         if (!isMended && random.chance(options.crashInside() / 8))
@@ -135,7 +135,7 @@ final class NodeDisk extends SimPart
         }
     }
 
-    /** Keeps a random share of the blocks and names that were not synced. */
+    /** Simulates a power loss, which keeps only a random share of the unsynced blocks and directory changes. */
     static void losePower(final BlockStorage directory, final SimRandom random)
     {
         final double kept = random.pick(0, 1, 2, 3) / 3.0;

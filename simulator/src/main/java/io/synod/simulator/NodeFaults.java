@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.synod.annotation.Internal;
 
-/** The faults of {@link WholeNodes}. Each begins at once. A fault of a node that is not in use has no effect. */
+/** Injects faults into {@link WholeNodes}. Each begins at once, and has no effect on a node that is not in use. */
 @Internal
 public final class NodeFaults
 {
@@ -99,7 +99,7 @@ public final class NodeFaults
             .inject(new Fault(0, whole.events.nowNs(), Fault.Kind.EXPIRE, 0, random.between(0, 1 << 20), 0));
     }
 
-    /** Adds, removes or replaces a node, or lets one lose directories. */
+    /** Adds, removes or replaces a node, or deletes some of its directories. */
     public void changeNodes()
     {
         whole.operator.act();

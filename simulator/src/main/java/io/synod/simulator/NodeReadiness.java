@@ -30,7 +30,7 @@ final class NodeReadiness
         check = new ReplicaCheck(node.id, node);
     }
 
-    /** The replica of the catalog was opened, and replays its log from the start. */
+    /** Called when the catalog's replica is opened, after which it replays its log from the start. */
     void onCatalogOpened()
     {
         goals.remove(Catalog.ID);

@@ -58,8 +58,9 @@ public record NodeSettings(int nodes, int clients, int longest, boolean isLossy,
     }
 
     /**
-     * The options of one log. Only the main log, whose entry is null, has built-in clients. Without a retention, a log
-     * with a state machine keeps as little as it can, so that replicas install snapshots; other logs keep everything.
+     * The options of one log. Only the main log, whose entry is null, has built-in clients. Without a retention limit,
+     * a log with a state machine keeps as little as it can, so that replicas install snapshots; other logs keep
+     * everything.
      */
     static SimOptions ofLog(final SimOptions nodes, final int logId, final CatalogEntry entry)
     {

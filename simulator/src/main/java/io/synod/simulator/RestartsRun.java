@@ -13,8 +13,8 @@ import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
 
 /**
- * An operator who trusts the readiness probes, as Kubernetes does. The moment all {@link WholeNodes} are ready, the
- * next one is restarted, loses replicas, or gets an empty disk. No log may lose its majority that way.
+ * A run that tests the readiness probes, with an operator who trusts them as Kubernetes does. As soon as all {@link
+ * WholeNodes} are ready, one is restarted, loses replicas, or gets an empty disk. No log may lose its majority.
  */
 @Internal
 public final class RestartsRun
@@ -84,7 +84,10 @@ public final class RestartsRun
         random.pick(nodes).stall(true, random.exponential(SECOND_NS / 2));
     }
 
-    /** Waits until all nodes are ready (R2), then checks R1. Calls every probe each time, because probes have state. */
+    /**
+     * Waits until all nodes are ready (R2), then checks that each log would survive the loss of any node (R1). Calls
+     * every probe each time, because probes have state.
+     */
     private void awaitReadiness()
     {
         final long limitNs = whole.events.nowNs() + READINESS_TIMEOUT_NS;

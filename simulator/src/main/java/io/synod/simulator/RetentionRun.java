@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import io.synod.annotation.Internal;
 
-/** A {@link ManyLogsRun} in which commands expire, logs have caps, and an operator alters both. */
+/** A {@link ManyLogsRun} in which commands expire, logs have size caps, and an operator alters both limits. */
 @Internal
 public final class RetentionRun
 {

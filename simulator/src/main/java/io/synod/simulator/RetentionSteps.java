@@ -8,12 +8,12 @@ import io.synod.retention.RetentionConfig;
 import io.synod.simulator.check.Violation;
 
 /**
- * An operator who alters the retention of running logs, and the rules for what they keep:
+ * Simulates an operator who alters the retention of running logs, and checks what the logs keep:
  * <ul>
- * <li>E1: no command is deleted while the age or the minimum size keeps it, unless the cap needs that.
- * <li>E2: a log at rest is within its cap, and has no file that its minimum size does not need.
+ * <li>E1: no command is deleted while the age or the minimum size keeps it, unless the size cap requires it.
+ * <li>E2: an idle log is within its cap, and has no file that its minimum size does not need.
  * <li>E3: expired commands are deleted also from an idle log, and so are their files, except for undecided slots.
- * <li>E4: a log sleeps until a command expires, and for good if it has none.
+ * <li>E4: a log sleeps until a command expires, and indefinitely if it has no commands.
  * </ul>
  */
 final class RetentionSteps
@@ -21,10 +21,10 @@ final class RetentionSteps
     private static final long ALL = RetentionConfig.ALL;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** Longer than the differences between the simulated wall clocks. */
+    /** An age that is longer than the differences between the simulated wall clocks. */
     private static final long DAY_NS = 86_400 * SECOND_NS;
 
-    /** Replicated time may run at half its pace, clocks may be slow, and a snapshot may be damaged. */
+    /** The time for a deletion. It allows for slow clocks, replicated time at half speed and a damaged snapshot. */
     private static final long DELETION_NS = 60 * SECOND_NS;
 
     /** The options {@code retention.bytes}, {@code retention.age} and {@code retention.maxBytes}. */
@@ -52,7 +52,7 @@ final class RetentionSteps
         propagateLimits();
     }
 
-    /** As the catalog's agents do, brings each running replica up to date. */
+    /** Periodically passes the current limits to each running replica, as the catalog's agents do. */
     private void propagateLimits()
     {
         nodes.logs.forEach(log -> log.members.stream()
@@ -118,7 +118,7 @@ final class RetentionSteps
         }
     }
 
-    /** Whether the size cap justifies the removal of all files before the first one, whatever slots they held. */
+    /** Whether the size cap justifies the removal of all files before the first one, whatever slots they contained. */
     static boolean isCutToCap(final Limits limits, final MappedJournal journal)
     {
         return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
@@ -139,7 +139,8 @@ final class RetentionSteps
             {
                 continue;
             }
-            // Sizes are measured in files, and a slot that was filled in late counts with the slots after it.
+            // Sizes are measured in files, and a slot that was filled in late is attributed to the file of the slots
+            // after it.
             filePosition = Math.min(filePosition, journal.positionOf(slot) & -journal.segmentLength());
             final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= replica.timeNs() - limits.ageNs();
             final boolean isKept = filePosition > cappedBefore && (filePosition > keptFrom || isYoung);

@@ -15,7 +15,7 @@ public enum Scenario
     FAULTS(1, 0),
     /**
      * All faults, with timeouts that follow the measured round trips. Its seeds have equal priorities, because these
-     * runs count the return of leadership as a needless election.
+     * runs would count a handover to a better priority as a needless election.
      */
     MEASURED(8, 1),
     /** Slow, distant links under overload: {@link WideAreaRun}. */
@@ -81,7 +81,7 @@ public enum Scenario
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** In two of three seeds, a few entries in flight are enough for the leader to probe instead of resending. */
+    /** Two of three seeds get long entries, so that a few in flight make the leader probe instead of resending. */
     private static SimOptions measuredOptions(final long seed)
     {
         final SimOptions drawn = SimOptions.draw(seed);

@@ -22,14 +22,14 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Hosts a member's state machine from one start to the next crash. Does the work of a node's replica thread and applier
+ * Runs a member's state machine from one start to the next crash. Does the work of a node's replica thread and applier
  * thread on one thread, and randomly skips steps, so that either may lag.
  */
 final class SimApplier implements MemberServices
 {
     private static final double APPLIER_RUNS_CHANCE = 0.8;
     private static final double APPLY_SHORT_CHANCE = 0.5;
-    /** Large enough for digests. */
+    /** The length of the rings between the two threads, which is large enough for state digests. */
     private static final int RING_LENGTH = 1 << 13;
     private static final int QUERIES_LENGTH = 1 << 16;
     /** As on a node, the applier gets steps for this long after its last work, to send its digests. */
@@ -130,7 +130,7 @@ final class SimApplier implements MemberServices
         return workCount + applied;
     }
 
-    /** How long the member may sleep before this host needs another step. */
+    /** How long the member may sleep before the state machine needs another step. */
     long restNs()
     {
         return Math.min(restNs, bridge.restNs());

@@ -30,7 +30,7 @@ final class SimClient extends SimPolled implements AckHandler
 
     private static final int MIN_COMMAND_LENGTH = 8;
     private static final int WINDOW_REQUESTS = 8;
-    /** With commands up to this length, the window is so small that it is often full. */
+    /** If commands have at most this length, the client gets a send window so small that it is often full. */
     private static final int MAX_SHORT_LENGTH = 60;
     private static final double RARE_OFFERS = 0.05;
 

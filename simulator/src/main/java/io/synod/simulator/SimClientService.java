@@ -31,8 +31,8 @@ import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * The client-facing side of a member: its ends of the client links, and a service and a feed table that are created at
- * each start and driven as in a node's duty cycle.
+ * The client-facing side of a member: its ends of the client links, and the production {@link ClientService} and {@link
+ * FeedTable} (subscriptions). Both are created at each start, and driven as in a node's duty cycle.
  */
 final class SimClientService implements ResponseLinks, Feeds
 {
@@ -220,7 +220,7 @@ final class SimClientService implements ResponseLinks, Feeds
         return applier == null ? workCount : workCount + applier.apply(nowNs);
     }
 
-    /** How long the member may sleep. In a real node, a separate thread serves the feeds. */
+    /** How long the member may sleep. In a real node, a separate thread serves the subscriptions. */
     long restNs()
     {
         return feeds.feedCount() > 0 ? 0 :
@@ -233,7 +233,7 @@ final class SimClientService implements ResponseLinks, Feeds
         return applier == null ? null : applier.snapshots();
     }
 
-    /** Whether the hosted state machine, if any, has applied all that this member knows to be decided. */
+    /** Whether the state machine, if any, has applied every slot that this member knows to be decided. */
     boolean hasAppliedAll()
     {
         return applier == null || applier.isAtEnd();

@@ -55,7 +55,7 @@ final class SimClients
         all.addAll(subscribers);
     }
 
-    /** Keep-alives are frequent enough for the worst clock drift, and clients do not abandon a member too soon. */
+    /** The clients' timeouts. Keep-alives suffice for the worst clock drift, and no member is abandoned too soon. */
     ClientTimes times()
     {
         final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;
@@ -99,7 +99,7 @@ final class SimClients
         all.add(client);
     }
 
-    /** The cluster has been restored from a backup. Clients that append or read start again. */
+    /** Restarts the clients that append or read, after the cluster has been restored from a backup. */
     void restore()
     {
         checker.restore();

@@ -4,7 +4,7 @@ package io.synod.simulator;
 /** A machine's clocks: a monotonic clock with its own rate and origin, and a wall clock that can jump. */
 final class SimClock
 {
-    /** Longer than any run, and short enough that no sum of times overflows. */
+    /** A duration that is longer than any run, but short enough that no sum of times overflows. */
     private static final long NEVER_NS = Long.MAX_VALUE / 4;
     /** The maximum error of a wall clock that is synchronized with a time server. */
     private static final long MAX_SYNC_ERROR_NS = 5_000_000L;

@@ -136,14 +136,17 @@ final class SimCluster
         return members.get(memberId);
     }
 
-    /** Whether a member of the core set must converge. A removed member need not, even if it is unaware of that. */
+    /**
+     * Whether a member must converge: it is in {@code core}, the set of healed members, and has not been removed. A
+     * removed member need not converge, even if it is unaware of its removal.
+     */
     boolean isIn(final long core, final SimMember member)
     {
         return MemberSet.contains(core, member.memberId) && !member.isDeadForGood() &&
             chosen.names(member.memberId, member.origin.digest());
     }
 
-    /** The members that are {@linkplain #isIn in} a core. */
+    /** The members that are {@linkplain #isIn in} a core set. */
     Stream<SimMember> membersOf(final long core)
     {
         return members.stream().filter(member -> isIn(core, member));

@@ -33,7 +33,7 @@ final class SimDisk extends SimPart
 
     private final SimMember member;
     private final Incarnation incarnation;
-    /** Null if the journal has a disk to itself. */
+    /** The disk that the journal shares with other logs; null if it shares none. */
     private final NodeDisk nodeDisk;
     private final boolean usesWriteAhead;
     final BlockStorage storage;
@@ -64,7 +64,7 @@ final class SimDisk extends SimPart
         // The write-ahead file must distinguish successive directories of the same log.
         incarnation = new Incarnation(options.seed(), usesWriteAhead ? member.origin.digest() : member.memberId);
         storage = new BlockStorage(member.crashPoint::onCall);
-        // Runs the journals and tables of named logs, which grow on demand.
+        // Use the small journals and tables of named logs, which grow on demand.
         if (usesWriteAhead || Boolean.getBoolean("synod.small"))
         {
             storage.small();
@@ -80,7 +80,7 @@ final class SimDisk extends SimPart
     }
 
     /**
-     * Opens the journal from what the last crash left.
+     * Opens the journal from the data that survived the last crash.
      *
      * @throws StorageFault if the member must not start.
      */
@@ -161,7 +161,7 @@ final class SimDisk extends SimPart
         return isPowerLost;
     }
 
-    /** Corrupts a record that has long been durable. */
+    /** Corrupts a record that the journal can prove to have been durable. */
     void rot(final boolean isHeader)
     {
         final long durableMark = rot.durableMark(ends, memory, durableRecords);
@@ -174,7 +174,7 @@ final class SimDisk extends SimPart
         return isLost;
     }
 
-    /** Whether an injected fault was active at the last start that may keep an intact journal from opening. */
+    /** Whether the last start met an injected fault that may keep even an intact journal from opening. */
     boolean mayRefuse()
     {
         return mayRefuse;
@@ -234,7 +234,7 @@ final class SimDisk extends SimPart
         onSynced();
     }
 
-    /** Adds the new records to the next frame of the write-ahead file, or syncs them if they do not fit. */
+    /** Adds the new records to the next frame of the write-ahead file, or syncs the journal if they do not fit. */
     void stage()
     {
         mapped.syncer().doWork(events.nowNs());

@@ -34,7 +34,7 @@ final class SimJournal implements Journal
     private boolean isReplaying;
 
     /**
-     * Pairs an opened journal with a reference journal that holds the surviving records. If older records were
+     * Pairs an opened journal with a reference journal that contains the surviving records. If older records were
      * truncated, replay begins at {@code firstRecord}. {@code onAppended} receives the result of each append and
      * returns it.
      */

@@ -65,7 +65,7 @@ final class SimLink extends SimPart
 
     // The following methods are the client's end of the link.
 
-    /** From now on each frame wakes its receiver. */
+    /** Makes each later frame wake its receiver. */
     void onArrival(final Runnable wakeClient)
     {
         onArrival = wakeClient;
@@ -165,7 +165,7 @@ final class SimLink extends SimPart
             "a frame with a wrong byte is taken, or a good one is not", connectionId, accepted);
     }
 
-    /** The client has crashed. */
+    /** Called when the client crashes. A prefix of its requests in flight may still arrive. */
     void crash()
     {
         isClientThere = false;
@@ -202,7 +202,7 @@ final class SimLink extends SimPart
         }
     }
 
-    /** The member has crashed. A prefix of the frames that it sent may still arrive. */
+    /** Called when the member crashes. A prefix of the frames that it sent may still arrive. */
     void onMemberCrash()
     {
         isConnected = false;

@@ -17,11 +17,12 @@ import io.synod.transport.client.RequestOutbox;
 final class SimLinks implements MemberLinks
 {
     /**
-     * Fits a few commands. Three of four clients do not batch, which gives members more undecided slots to differ in.
+     * A batch length for a few commands. Three of four clients do not batch, which gives members more undecided slots
+     * in which they can differ.
      */
     private static final int BATCH_LENGTH = 128;
 
-    /** Large enough for only a few parts, so that credit runs out often. */
+    /** A subscriber's flow-control window. It is small, so that credit runs out often. */
     private static final int CREDIT_WINDOW = 1024;
 
     private final long connectionId;

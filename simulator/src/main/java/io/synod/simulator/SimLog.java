@@ -261,7 +261,7 @@ final class SimLog implements ProgramLog, ClientListener
         process.after(0, () -> future.completeExceptionally(reason));
     }
 
-    // Unsupported, because these methods need a thread.
+    // The following methods are unsupported, because they need a thread.
 
     private static UnsupportedOperationException needsThread(final String method)
     {

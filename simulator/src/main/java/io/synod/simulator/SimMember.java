@@ -48,7 +48,7 @@ final class SimMember extends SimPart
     final LeaderWatch leaderWatch;
     final SimClientService clientSide;
 
-    /** Null if the member has its own machine. Otherwise the node runs the member as a task, created at each start. */
+    /** The node that runs this member as a task; null if the member has its own machine. */
     private final SimNode node;
     final int logId;
     private final Consumer<SimMember> afterStep;
@@ -97,8 +97,8 @@ final class SimMember extends SimPart
     }
 
     /**
-     * Whether the member uses its node's disk. If so, it starts only once the node lists it, because a crash during its
-     * startup crashes the node.
+     * Whether the member uses its node's disk. If so, it starts only after it was added to its cluster, because a crash
+     * during its startup crashes the node.
      */
     boolean sharesDisk()
     {
@@ -272,7 +272,7 @@ final class SimMember extends SimPart
         return task;
     }
 
-    /** The journal has failed to open. Only a destroyed header or an injected disk fault may cause that. */
+    /** Handles a journal that has failed to open. Only a destroyed header or an injected disk fault may cause that. */
     private void onRefused(final StorageFault fault)
     {
         if (disk.isLost())
@@ -372,7 +372,7 @@ final class SimMember extends SimPart
             {
                 task.beforeInput(Long.MAX_VALUE);
             }
-            // The member may have crashed in that step.
+            // beforeInput may run a step, in which the member may have crashed.
             if (crashes == crashesBefore)
             {
                 step(input);
@@ -514,7 +514,7 @@ final class SimMember extends SimPart
         return isAlive;
     }
 
-    /** Whether the member never starts again, because its journal is unrecoverable or it was excluded. */
+    /** Whether the member never starts again, because its journal is unrecoverable or it was removed. */
     boolean isDeadForGood()
     {
         return isDeadForGood;

@@ -128,7 +128,7 @@ final class SimNetwork extends SimPart
         return pipes;
     }
 
-    /** Records that a member has started or crashed. In both cases it has no sessions with its peers. */
+    /** Records that a member has started or crashed. In both cases it loses its encryption sessions and streams. */
     void onStartOrCrash(final int memberId, final boolean isAlive)
     {
         if (keys != null)
@@ -217,7 +217,7 @@ final class SimNetwork extends SimPart
         }
         else if (random.chance(heavyTail))
         {
-            // Only during the fault phase, so that a late heartbeat cannot make a dead member appear alive.
+            // The delay ends with the fault phase, so that a late heartbeat cannot make a dead member appear alive.
             final long leftNs = Math.max(0, options.safetyNs() - events.nowNs());
             delayNs += Math.min(leftNs, random.exponential(2 * options.timing().leaderTimeoutNs()));
         }

@@ -14,13 +14,13 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * A process that hosts members of several logs, with the production scheduler and pulses. Its members share its clock,
- * its disk, its pauses and its crashes; each can also stop alone.
+ * A process that runs members of several logs, with the production scheduler and pulses (heartbeats that cover all
+ * logs). Its members share its clock, its disk, its pauses and its crashes; each can also stop alone.
  */
 final class SimNode extends SimPart implements LogClient.Owner
 {
     private static final long CLUSTER_ID = 7;
-    /** Long enough to disable the periodic sweep, which would hide a missed wake-up. */
+    /** Disables the scheduler's periodic visit to all replicas, which would hide a missed wake-up. */
     private static final long SWEEP_NS = 1L << 50;
     /** The limit on concurrent campaigns. It is lower than the number of logs, so that runs reach it. */
     private static final int CAMPAIGNS = 2;

@@ -7,19 +7,19 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * Nodes that host several logs, each a {@link SimCluster}. The logs share the time, the state of the links, and each
+ * Nodes that run several logs, each a {@link SimCluster}. The logs share the time, the state of the links, and each
  * node's clock, disk and crashes. {@link WholeNodes} lets the catalog place them.
  */
 final class SimNodes
 {
     final EventQueue events;
-    /** Carries the pulses. Cutting one of its links cuts it for all logs. */
+    /** Carries the heartbeats between nodes. Cutting one of its links cuts that link for all logs. */
     final SimNetwork network;
     final Trace trace;
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
 
-    /** Without a write-ahead file, each journal is synced separately, and can crash separately. */
+    /** Starts the nodes. Without a write-ahead file, each journal is synced separately, and can crash separately. */
     SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)
     {
         this.events = events;

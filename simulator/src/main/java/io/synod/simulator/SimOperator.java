@@ -37,7 +37,7 @@ final class SimOperator
         return isAtWork;
     }
 
-    /** Whether the operator keeps asking leaders to admit a machine, or for a promotion that may never be allowed. */
+    /** Whether the operator keeps requesting an admission, or a promotion that may never be allowed. */
     boolean isAsking()
     {
         return (waiting | wanted & cluster.chosen.membership().learners()) != MemberSet.EMPTY;
@@ -57,7 +57,7 @@ final class SimOperator
         change(choice, TRIES);
     }
 
-    /** Proposes a membership with the same members, as a change of an address or a priority does. */
+    /** Proposes a new membership with the same members, as happens when an address or a priority changes. */
     void renew()
     {
         isAtWork = true;
@@ -138,7 +138,7 @@ final class SimOperator
     {
         if (member.replica() == null)
         {
-            // It has not started yet.
+            // The member has not started yet.
             return false;
         }
         final ReplicaView view = member.replica().view();

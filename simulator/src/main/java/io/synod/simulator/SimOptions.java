@@ -18,7 +18,7 @@ import io.synod.role.Timing;
  * @param heavyTail     probability that a message is late by up to several leader timeouts.
  * @param campaigns     number of forced campaigns, whether or not there is a leader.
  * @param maxClockRate  clocks run between {@code 1/maxClockRate} and {@code maxClockRate} of the true rate.
- * @param crashInside   probability that a crash strikes inside a step instead of between two.
+ * @param crashInside probability that a crash happens inside a step instead of between two steps.
  * @param hasTimeServer whether wall clocks are synchronized, so that replicated time advances under a new leader.
  */
 @Internal
@@ -46,7 +46,7 @@ public record SimOptions(
 {
     private static final long MS = 1_000_000L;
 
-    /** Leases assume bounded clock drift. With this limit, two rates differ by less than a sixteenth. */
+    /** The maximum clock rate with leases, which assume bounded drift. Two rates differ by less than 1/16. */
     static final double MAX_RATE_WITH_LEASES = 1.03;
 
     /** Draws the options of a seed: always the same for the same seed. */
@@ -120,7 +120,7 @@ public record SimOptions(
             disks, hasTimeServer);
     }
 
-    /** Members differ in priority in every fourth seed. */
+    /** A member's election priority. Members differ in priority in every fourth seed. */
     int priorityOf(final int memberId)
     {
         return seed % 4 == 0 ? memberId % 3 : 0;

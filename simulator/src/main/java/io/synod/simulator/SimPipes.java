@@ -19,7 +19,7 @@ import io.synod.transport.PeerAdapter;
 /**
  * Links between members as the transport provides them on a wide-area network. Each direction is a reliable, ordered
  * stream with a bandwidth, a delay and a bounded queue. A lost packet is repaired after a round trip and a half, and
- * holds up all later frames meanwhile. Frames are only lost when a member dies.
+ * delays all later frames meanwhile. Frames are only lost when a member dies.
  * <p>
  * Heartbeats bypass the stream, and are not repaired. If commands are short and nothing is lost, some seeds queue
  * heartbeats in the stream instead, as older releases do.
@@ -30,7 +30,10 @@ final class SimPipes extends SimPart
     private static final int PACKET_LENGTH = 1400;
     private static final int QUEUE_LENGTH = 1 << 20;
     private static final int MAX_BULK_BACKLOG = 64 << 10;
-    /** Even a batch of such commands passes the slowest link within a fraction of the leader timeout. */
+    /**
+     * The longest command for which heartbeats may be queued in the stream. Even a batch of such commands passes the
+     * slowest link within a fraction of the leader timeout.
+     */
     private static final int MAX_LENGTH_WITHOUT_BYPASS = 8192;
 
     private final SimNetwork.Receiver receiver;
@@ -38,7 +41,7 @@ final class SimPipes extends SimPart
     private final Pipe[][] pipes;
     private final int[] generations;
     private final boolean[] isDown;
-    /** The ledger of each receiver. */
+    /** The bytes sent to each member, by member id. */
     private final List<ByteLedger> ledgers;
     private final double loss;
     private final boolean hasBypass;

@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** A client whose production core is polled at random intervals, unless it is paused. */
+/** The base of simulated clients: polls the production client code at random intervals, unless it is paused. */
 abstract class SimPolled extends SimPart implements SimParticipant
 {
     final SimClients clients;

@@ -27,7 +27,7 @@ import io.synod.simulator.check.Violation;
  */
 final class SimProducer extends SimPolled implements AckHandler
 {
-    /** The largest group. It exceeds the requests that some runs allow in flight. */
+    /** The most commands in one atomic append. That exceeds the requests that some runs allow in flight. */
     static final int MAX_GROUP = 10;
 
     private static final int WINDOW_REQUESTS = 32;
@@ -44,7 +44,7 @@ final class SimProducer extends SimPolled implements AckHandler
     private ClientCore core;
     private ProducerCore producer;
     private long instance;
-    /** 0 until the name is open. */
+    /** The number of the next command; 0 until the producer's name is open. */
     private long nextNumber;
     private boolean hasLeft;
 
@@ -134,7 +134,7 @@ final class SimProducer extends SimPolled implements AckHandler
         }
     }
 
-    /** An idle producer gives up its connection, and later continues on a new one. */
+    /** Disconnects the idle producer, which later continues on a new connection. */
     private void rest()
     {
         core.closeSession();

@@ -13,7 +13,7 @@ final class SimProgram implements SimParticipant
     final Application application;
     final SimRandom random;
     final SimClock clock;
-    /** Null before the first start, and between a crash and the next start. */
+    /** The running process; null before the first start, and between a crash and the next start. */
     private SimProcess process;
     private int lastNumber;
     private boolean isCalm;

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.synod.Consistency;
 
-/** A client that queries a hosted state machine, one query at a time. */
+/** A client that queries the members' state machine, one query at a time. */
 final class SimQuerier extends SimUser
 {
     private final List<byte[]> queries;

@@ -7,7 +7,7 @@ import java.util.Map;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
-/** Simulates applications that periodically release old commands, in runs where nothing else bounds the log. */
+/** Simulates applications that periodically release old commands for truncation, in runs without a retention limit. */
 final class SimReleases extends SimRoutine
 {
     private static final int MAX_UNREAD = 40;
@@ -30,7 +30,7 @@ final class SimReleases extends SimRoutine
         member.input(() -> release(member, member.replica().decidedSequence() - unread));
     }
 
-    /** A release is never withdrawn, even if the application's read position is lower after a restart. */
+    /** Releases commands. A release is never withdrawn, even if the application's position is lower after a restart. */
     private void release(final SimMember member, final long sequence)
     {
         if (sequence > 0)

@@ -74,7 +74,7 @@ final class SimRestores
         cluster.replaceAll(origins, summary.head().lastSlot(), new Group(description, Slot.NONE));
     }
 
-    /** Returns null if the member's snapshot is corrupt. An operator would then ask another member. */
+    /** Verifies a backup. Returns null if its snapshot is corrupt; an operator would then ask another member. */
     private static BackupSummary check(final DirectBuffer backup)
     {
         try

@@ -23,9 +23,9 @@ public final class SimRun
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
     static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
     static final int LEADER_TIMEOUTS_OF_STABILITY = 10;
-    /** A member with a higher promise may be discovered late. The leader then campaigns again with a higher ballot. */
+    /** Even without faults, a leader may discover a higher promise late, and then campaigns again. */
     static final int MAX_ELECTIONS_WHEN_STABLE = 1;
-    /** A candidate with a hole must recover more than one window of slots, which is slow on these networks. */
+    /** The expected recovery speed. A candidate with a gap in its log needs many round trips to fill it. */
     private static final double SLOTS_RECOVERED_IN_A_TIMEOUT = 4;
 
     private final SimOptions options;
@@ -141,7 +141,7 @@ public final class SimRun
         checkStability(core);
         freeSpace(core);
         cluster.clients.checkEnd();
-        // Pauses are among the other faults, which some runs leave out.
+        // Full disks and pauses belong to otherFaults, which some runs leave out.
         if (options.otherFaults() > 0)
         {
             final FinalPhases phases = new FinalPhases(cluster, core, random);
@@ -245,7 +245,7 @@ public final class SimRun
         return Math.max(0, last - leastDecided);
     }
 
-    /** Waits for convergence. Any progress restarts the timeout, so a member may take long to fill a large hole. */
+    /** Waits for convergence. Any progress restarts the timeout, so a member may take long to fill a large gap. */
     void converge(final long core, final long healedNs)
     {
         long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();

@@ -21,7 +21,7 @@ final class SimSeeker extends SimPolled
     private long timeNs;
     private long decidedBefore;
     private long savedBefore;
-    /** Once a leader is known, it is asked until it stops answering, even if it was deposed. */
+    /** The member to ask. Once a leader is known, it is asked until it stops answering, even if it was deposed. */
     private int leader = AdminRequests.LEADER;
     private long askedNs;
 
@@ -70,7 +70,8 @@ final class SimSeeker extends SimPolled
         links.pollReplies();
         if (finder.isDone())
         {
-            // If links lose single messages, a member can appear too old for this request, and the result is null.
+            // If links lose single messages, a member can appear to run a release without this request, and the result
+            // is null.
             if (finder.result() != null)
             {
                 check(finder.result());

@@ -21,8 +21,8 @@ import io.synod.failure.Reason;
 import io.synod.simulator.check.Violation;
 
 /**
- * Sends a client's commands and queries through the production core, opening new sessions as needed. Reports each
- * outcome to the listener.
+ * Sends a client's commands and queries through the production {@link ClientCore}, opening new sessions as needed.
+ * Reports each outcome to the listener.
  */
 final class SimSession implements AckHandler
 {
@@ -169,7 +169,7 @@ final class SimSession implements AckHandler
         return !queries.isEmpty();
     }
 
-    /** The client has crashed or closed. Fails all pending requests; commands have an unknown outcome. */
+    /** Fails all pending requests, after the client has crashed or closed. Commands have an unknown outcome. */
     void loseAll(final String reason)
     {
         final RuntimeException unknown = new UnknownOutcomeException(reason);

@@ -202,7 +202,7 @@ final class SimSnapshots extends SimPart
         return isNew;
     }
 
-    /** This member's application releases the commands up to this sequence. */
+    /** Lets the log be truncated up to this sequence, as far as this member's application is concerned. */
     void release(final long throughSequence)
     {
         retention.release(throughSequence);
@@ -335,7 +335,8 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionKeeping(final long bytes)
         {
-            // Unless limits were altered, padding counts as log data, because the pinned seeds depend on that.
+            // Unless limits were altered, padding counts as log data, because the fixed seeds of some tests depend on
+            // that.
             return isAltered() ? journal.mapped.positionKeeping(bytes) : tailPosition() - bytes;
         }
 

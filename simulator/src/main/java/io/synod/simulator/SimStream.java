@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SimStream
 {
-    /** A frame in flight. A spoilt frame has corrupted bytes. */
+    /** A frame in flight. A corrupted one has a changed byte, or is cut short. */
     record Frame(long arrivesNs, DirectBuffer bytes, boolean isCorrupted)
     {
     }

@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** A client that submits commands to a hosted state machine, and waits for each answer. */
+/** A client that submits commands to the members' state machine, and waits for each answer. */
 final class SimSubmitter extends SimUser
 {
     /** The probability that the client sends a burst of commands and then stops polling for a while. */
@@ -45,7 +45,7 @@ final class SimSubmitter extends SimUser
         session.core.flush();
         if (isBurst && offered > before)
         {
-            // The member that leads when the client resumes must have the answers.
+            // Whichever member leads when the client resumes must still have the answers.
             pause(random.exponential(2 * options.timing().leaderTimeoutNs()));
         }
     }

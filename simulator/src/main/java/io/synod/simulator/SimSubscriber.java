@@ -22,7 +22,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
 
     private final int subscriberId;
     private final int maxPollLimit;
-    /** Null if the subscriber has no name. */
+    /** Saves the subscriber's position; null if the subscriber has no name. */
     private final SimPositionSaver saver;
     /** Null until a named subscriber has looked up its position. */
     private SubscriberCore core;
@@ -108,7 +108,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
         }
     }
 
-    /** Whether it has read the whole log, or is waiting at a start position beyond the end. */
+    /** Whether the subscriber has read the whole log, or is waiting at a start position beyond the end. */
     boolean isAtEnd()
     {
         return core != null && expected > clients.order.commandCount();

@@ -9,7 +9,7 @@ import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A task of a simulated process. */
+/** A task of a {@link SimExecutor}, which runs once or periodically in virtual time. */
 final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<V>
 {
     private final SimExecutor executor;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** A client of a hosted state machine, which polls its production core at random intervals. */
+/** A client of the members' state machine, which polls its production {@code ClientCore} at random intervals. */
 abstract class SimUser extends SimPolled
 {
     final int client;

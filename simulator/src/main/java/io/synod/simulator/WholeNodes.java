@@ -24,7 +24,7 @@ import io.synod.simulator.check.Violation;
 
 /**
  * The simulation of whole nodes. Each node runs a member of the main log, the catalog with its agent, and the named
- * logs that the catalog places on it. All of them share the node's scheduler, pulses and disk, and crash together.
+ * logs that the catalog places on it. All of them share the node's scheduler, heartbeats and disk, and crash together.
  * Callers add the clients and the state machines, and choose when faults happen.
  */
 @Internal
@@ -51,7 +51,7 @@ public final class WholeNodes
     private final SimOptions options;
     private final Function<LogInfo, MachineSource> sources;
     private final Consumer<String> lines;
-    /** The latest formation of each log, by id. */
+    /** The current cluster of each log, by id. A log gets a new cluster when it is formed again or recovered. */
     private final Map<Integer, SimCluster> logs = new TreeMap<>();
     private int incarnations;
 
@@ -85,8 +85,8 @@ public final class WholeNodes
     }
 
     /**
-     * Creates a log whose founders have found each other. It has no members yet. {@code entry} is null for the main
-     * log.
+     * Creates a log whose initial members have found each other. The caller then adds them. {@code entry} is null for
+     * the main log.
      */
     SimCluster form(final int logId, final CatalogEntry entry, final Group founders)
     {
@@ -97,7 +97,7 @@ public final class WholeNodes
         return log;
     }
 
-    /** Begins a log that continues another after a slot. The old one keeps running until its replicas are retired. */
+    /** Recovers a log up to {@code lastSlot}. The old cluster keeps running until its replicas are retired. */
     SimCluster continueLog(final CatalogEntry entry, final SimCluster old, final long lastSlot, final Group founder)
     {
         final SimCluster log = addLog(entry.id(), entry);
@@ -153,7 +153,7 @@ public final class WholeNodes
         return from == OUTSIDE || nodes.network.isUp(from, to) && nodes.network.isUp(to, from);
     }
 
-    /** Returns the named logs that can be used, in the newest state that any replica of the catalog has had. */
+    /** Returns the named logs that can be used, according to the newest state of any replica of the catalog. */
     public List<LogInfo> logs()
     {
         return checker.entries.values().stream().filter(entry -> entry.id() != Catalog.ID).map(CatalogEntry::info)
@@ -211,7 +211,8 @@ public final class WholeNodes
     }
 
     /**
-     * Heals the nodes, and runs until every log is in its place and the main log's clients are served.
+     * Heals the nodes, and runs until every log has its planned replicas and leader, and the main log's clients are
+     * served.
      *
      * @param pendingOfClients returns what the caller's clients still wait for, or null.
      */

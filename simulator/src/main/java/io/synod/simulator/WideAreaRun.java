@@ -19,7 +19,7 @@ import io.synod.simulator.check.Violation;
  * of every run:
  * <ul>
  * <li>V7: a leader on working links stays leader under any load, unless it hands over to a better priority.
- * <li>V8: leadership returns to the best priority, but not against an operator's transfer.
+ * <li>V8: leadership returns to the member with the best priority, unless an operator has transferred it.
  * <li>V9: a member catches up in little more time than the links need.
  * <li>V13: a prepare does not wait behind the response to a fetch.
  * <li>V14: new leaders do not keep deposing each other.
@@ -32,7 +32,7 @@ public final class WideAreaRun
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1000 * MS;
     private static final Timing TIMING = Timing.defaults();
-    /** The headers of an accept and a probe, and the responses that reach a leader from four peers. */
+    /** The overhead of a slot: the headers of an accept and a probe, and the responses from four peers. */
     private static final int BYTES_PER_SLOT = 512;
     private static final int MAX_ELECTIONS = 8;
     private static final double MAX_MEMBER_RATIO = 1.2;
@@ -97,7 +97,10 @@ public final class WideAreaRun
         transfer();
     }
 
-    /** Two lost packets can make the successor's campaign time out. Then the transfer has failed, and is not undone. */
+    /**
+     * Transfers leadership, and checks that it does not return. Two lost packets can make the successor's campaign time
+     * out; such a failed transfer is no violation.
+     */
     private void transfer()
     {
         final SimMember leader = cluster.member(Ballot.memberId(ballot));
@@ -129,7 +132,8 @@ public final class WideAreaRun
     {
         final SimMember member = cluster.member(random.between(0, options.memberCount() - 1));
         member.crash(3 * SECOND);
-        cluster.events.after(3 * SECOND, () -> pipes.ledger(member.memberId).onRestart(member.replica().decidedThrough()));
+        cluster.events.after(
+            3 * SECOND, () -> pipes.ledger(member.memberId).onRestart(member.replica().decidedThrough()));
         if (member.memberId == Ballot.memberId(ballot))
         {
             awaitLeader();
@@ -142,7 +146,7 @@ public final class WideAreaRun
             cluster.members.stream().mapToLong(each -> each.replica().decidedThrough()).distinct().count() == 1);
     }
 
-    /** Waits until all follow one leader: on long links, a second candidate may start before it hears of the first. */
+    /** Waits until all members follow one leader. On long links, several candidates may campaign at once. */
     private void awaitLeader()
     {
         final long limitNs = cluster.events.nowNs() + 20 * SECOND;
@@ -192,7 +196,7 @@ public final class WideAreaRun
         }
     }
 
-    /** The bound is derived in {@code docs/internals/protocol-timers.md}. */
+    /** Checks the traffic bound B4, which is derived in {@code docs/internals/protocol-timers.md}. */
     private void checkBytes()
     {
         final long offered = cluster.clients.offeredBytes;

@@ -24,8 +24,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
- * Five or six {@link WholeNodes} in three zones. Clients alter their logs while nodes fail. Once all logs are in their
- * places, a whole zone fails, and every log must continue under a leader with the best priority that is left.
+ * A run of five or six {@link WholeNodes} in three zones. Clients alter their logs while nodes fail. Once all replicas
+ * are placed as planned, a whole zone fails, and every log must continue under a leader with the best priority that is
+ * left.
  */
 @Internal
 public final class ZonesRun
@@ -62,7 +63,7 @@ public final class ZonesRun
         return whole.nodes.report(seed, SimRun.failureOf(() -> new ZonesRun(whole, random).play(seed % 2 == 0)));
     }
 
-    /** In a fixed layout, the zones are known before the first log, and the nodes stay the same. */
+    /** With {@code isFixed}, the zones are known before the first log is created, and the nodes stay the same. */
     private void play(final boolean isFixed)
     {
         for (final CatalogNode node : whole.machines)
@@ -210,7 +211,7 @@ public final class ZonesRun
         return 2 * mostInOneZone(voters) < MemberSet.size(voters);
     }
 
-    /** Tries all placements, so that the check does not share the planner's reasoning. */
+    /** Whether any placement survives each zone's loss. Tries them all, to be independent of the planner. */
     private boolean hasSafePlacement(final long nodes, final int replicas)
     {
         return LongStream.rangeClosed(1, nodes)

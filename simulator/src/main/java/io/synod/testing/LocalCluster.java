@@ -53,7 +53,7 @@ public final class LocalCluster implements AutoCloseable
     private static final int NO_LEADER = -1;
 
     private final Map<String, String> options;
-    /** Null if the members host no state machine. */
+    /** Null if the members run no state machine. */
     private final Supplier<? extends ReplicatedStateMachine> machines;
     private final List<MachineKind> kinds;
     private final String members;
@@ -162,7 +162,7 @@ public final class LocalCluster implements AutoCloseable
         }
         if (node != null)
         {
-            // Without the lock, because this waits for handlers, which may be using the cluster.
+            // Close outside the lock, because closing waits for handlers, which may be using the cluster.
             node.close();
             forget(memberId, node);
         }
@@ -296,7 +296,7 @@ public final class LocalCluster implements AutoCloseable
         }
 
         /**
-         * Hosts a state machine on every member.
+         * Runs a state machine on every member.
          *
          * @param factory returns a new instance for each startup of a member, as {@code Bank::new} does.
          */

@@ -17,7 +17,8 @@ import io.synod.quorum.Membership;
 
 /**
  * The global view that no member has: which value was accepted at which ballot, and which is chosen because a phase-2
- * quorum of voters has durably accepted it at one ballot. Checks I1, I4, I5, I7 and I8 on every update.
+ * quorum of voters has durably accepted it at one ballot. A value is identified by its origin ballot, at which it was
+ * first proposed. Checks I1, I4, I5, I7 and I8 of {@code docs/internals/protocol-invariants.md} on every update.
  */
 public final class ChosenLog
 {
@@ -78,7 +79,7 @@ public final class ChosenLog
         }
     }
 
-    /** A member has accepted a new membership, described as in {@link io.synod.protocol.MembershipDescriptor}. */
+    /** Records an accepted membership, encoded as in {@link io.synod.protocol.MembershipDescriptor}. */
     public void onMembership(final long slot, final long originBallot, final DirectBuffer description)
     {
         proposed.putIfAbsent(key(originBallot, slot), description);
@@ -166,8 +167,8 @@ public final class ChosenLog
     }
 
     /**
-     * Checks that a new leader has recovered every value chosen at a lower ballot. The leader's chain begins at
-     * {@code firstUndecided}, and {@code recoveryEnd} is its last recovered slot.
+     * Checks that a new leader has recovered every value chosen at a lower ballot. The slots that the leader proposes
+     * at its ballot begin at {@code firstUndecided}, and {@code recoveryEnd} is its last recovered slot.
      */
     public void onLead(final long ballot, final long firstUndecided, final long recoveryEnd)
     {
@@ -234,7 +235,10 @@ public final class ChosenLog
         }
     }
 
-    /** Tries each way to split the voters in two, so as not to rely on the arithmetic of {@link Membership#meets}. */
+    /**
+     * Checks that two memberships' quorums intersect. Tries each way to split the voters in two, so as not to rely on
+     * the arithmetic of {@link Membership#meets}.
+     */
     private static void checkQuorumsMeet(final Membership electing, final Membership deciding, final long slot)
     {
         for (long part = electing.voters(); part != MemberSet.EMPTY; part = part - 1 & electing.voters())

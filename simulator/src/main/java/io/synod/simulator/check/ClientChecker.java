@@ -36,7 +36,7 @@ public final class ClientChecker
             sessionId);
     }
 
-    /** The cluster was restored from a backup, so session ids may be reused. */
+    /** Forgets the ended sessions after a restore from a backup, because session ids may then be reused. */
     public void restore()
     {
         sessionsEnded.clear();

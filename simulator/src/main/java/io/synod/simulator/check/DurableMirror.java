@@ -10,8 +10,10 @@ import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Ballot;
 
 /**
- * A simple, independent model of one member's durable state, derived from its durable records: its promise, its chain,
- * and its accepted value for each slot. Survives the member's crashes.
+ * A simple, independent model of one member's durable state, derived from its durable records: its promise, and its
+ * chain, which is the range of consecutive slots that it has accepted at one ballot. Entries of a new ballot are
+ * staged, and replace the chain only once they reach the leader's recovery end. The model survives the member's
+ * crashes.
  */
 final class DurableMirror
 {

@@ -14,7 +14,10 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
-/** Checks one member, across all its restarts. */
+/**
+ * Checks one member's invariants, across all its restarts. A chain is the range of consecutive slots that a member has
+ * accepted at one ballot.
+ */
 public final class MemberChecker
 {
     /** An upper bound on the number of times that a member starts. */
@@ -84,14 +87,14 @@ public final class MemberChecker
         mirror.onDurable(record);
     }
 
-    /** Reads from the member after a step, if it leads. */
+    /** Checks the member's linearizable reads after a step, if it leads. */
     public void read(final Replica replica)
     {
         reads.work(replica);
     }
 
     /**
-     * The member has restarted from its disk, whose records have all been passed to {@link #onDurable}.
+     * Checks the member's state after a restart. All records on its disk must have been passed to {@link #onDurable}.
      * {@code installed} is the snapshot whose interrupted installation it completed at startup, or null.
      */
     public void onStart(final Replica replica, final MemoryRecord installed)

@@ -9,7 +9,7 @@ import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.OwnerRecord;
 import io.synod.session.SavedPositions;
 
-/** Models the positions of named subscriptions independently, and checks every member against that (I15). */
+/** Models the positions of named subscriptions independently, and checks every member against the model (I15). */
 public final class PositionChecker
 {
     private final Map<String, Long> positions = new HashMap<>();

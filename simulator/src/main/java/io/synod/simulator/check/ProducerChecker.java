@@ -60,7 +60,7 @@ public final class ProducerChecker
         return command.byteArray();
     }
 
-    /** The command's number in the {@link OrderChecker}. */
+    /** The command's unique id, by which the {@link OrderChecker} identifies it. */
     public static long idOf(final long instance, final long number)
     {
         return TAG << TAG_SHIFT | instance << INSTANCE_SHIFT | number;

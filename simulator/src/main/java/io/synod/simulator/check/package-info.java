@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Checks the invariants from outside the members, by reading their journals and messages into an independent model of
- * each acceptor's durable state. Invariants are named as in {@code docs/internals/protocol-invariants.md} 9.
+ * each acceptor's durable state. Invariants are named as in {@code docs/internals/protocol-invariants.md}, section 9.
  *
  * <pre>
- *   records appended, made durable --&gt; DurableMirror (one a member) --votes--&gt; ChosenLog (the truth)
- *   messages sent                  --&gt; MemberChecker  vouched only for what is durable
+ *   records appended, made durable --&gt; DurableMirror (per member) --votes--&gt; ChosenLog (the truth)
+ *   messages sent                  --&gt; MemberChecker  acknowledges only what is durable
  *   slots decided, commands        --&gt; ChosenLog, OrderChecker
  * </pre>
  *

@@ -8,18 +8,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A deliberate mistake: edits of the core's source text that break one rule of the protocol. Most are one edit; a rule
- * that the code guards twice needs one for each guard.
+ * A deliberate bug: edits of production source text that break one rule. Most mutants have one edit; a rule that the
+ * code enforces in two places needs an edit for each.
  *
- * @param name  a sentence that says what is broken.
- * @param rule  what it breaks: a section of {@code docs/internals/protocol.md} and its name there, or an invariant of
- *              its section 9; "history" with a number is a bug of other systems that was like it, in
- *              {@code docs/internals/known-bugs.md}.
+ * @param name a sentence that describes the bug.
+ * @param rule the broken rule: a section of {@code docs/internals/protocol.md} with the rule's name, or an invariant.
+ *     "history" with a number refers to a similar bug of another system in {@code docs/internals/known-bugs.md}.
  * @param seed  the first seed to try.
  */
 record Mutant(String name, String rule, List<Edit> edits, long seed)
 {
-    /** A replacement of text in a file, whose path is relative to the core's {@code io/synod}. */
+    /** A replacement of text in a file, whose path is relative to {@code io/synod} in its module. */
     record Edit(String source, String original, String replacement)
     {
     }
@@ -30,26 +29,26 @@ record Mutant(String name, String rule, List<Edit> edits, long seed)
         return new Mutant(name, rule, List.of(new Edit(source, original, replacement)), 1);
     }
 
-    /** The same mistake with a seed that shows it, because chance would need thousands. */
+    /** Returns this mutant with a seed that detects it, for bugs that would otherwise need thousands of seeds. */
     Mutant shownBy(final long rareSeed)
     {
         return new Mutant(name, rule, edits, rareSeed);
     }
 
-    /** The same mistake with one more edit, of the file that the last one was of. */
+    /** Returns this mutant with one more edit, in the same file as the previous edit. */
     Mutant and(final String original, final String replacement)
     {
         return and(edits.get(edits.size() - 1).source(), original, replacement);
     }
 
-    /** The same mistake with one more edit, of any file. */
+    /** Returns this mutant with one more edit, in the given file. */
     Mutant and(final String source, final String original, final String replacement)
     {
         final Edit edit = new Edit(source, original, replacement);
         return new Mutant(name, rule, Stream.concat(edits.stream(), Stream.of(edit)).toList(), seed);
     }
 
-    /** The text of each file that has the mistake, with all edits made. The reader gives a file's original text. */
+    /** Returns the patched text of each edited file, by path. {@code reader} returns a file's original text. */
     Map<String, String> texts(final UnaryOperator<String> reader)
     {
         final Map<String, String> texts = new TreeMap<>();

@@ -35,8 +35,8 @@ import io.synod.transport.PeerAdapter;
 
 /**
  * Compiles the files that a mutant changes, in memory, against the classes under test, and runs the simulator on the
- * result: core, codecs, transport, test kit and simulator are loaded anew for each mutant, so that they link to it.
- * Nothing is written anywhere, and the classes of the test itself are untouched.
+ * result. Each mutant gets a new class loader for all of Synod's classes, so that they link to the patched ones. No
+ * file is written, and the test's own classes are not affected.
  */
 public final class MutantRunner
 {
@@ -51,11 +51,11 @@ public final class MutantRunner
     private static final Path TOOLS = Path.of("tools", "src", "main", "java", "io", "synod");
     private static final Path LOG_STORE = Path.of("log-store", "src", "main", "java", "io", "synod");
 
-    /** A run may report such an error as text, like a failure of the code that it tests. */
+    /** Matches linkage errors, which a run may report as text, like a failure of the code under test. */
     private static final Pattern NOT_LINKED = Pattern.compile("ClassNotFoundException|(Linkage|NoClassDefFound|" +
         "NoSuchMethod|NoSuchField|AbstractMethod|IllegalAccess|IncompatibleClassChange|ExceptionInInitializer)Error");
 
-    /** One class of each place that classes come from. */
+    /** One class from each class path entry that the mutant's class loader needs. */
     private static final List<Class<?>> PLACES = List.of(
         OrderedLog.class,
         Replica.class,
@@ -68,7 +68,7 @@ public final class MutantRunner
         SimRun.class,
         DiskTorture.class);
 
-    /** The unchanged code, loaded once for each class path. */
+    /** Class loaders with the unpatched code, one for each class path. */
     private static final Map<String, ClassLoader> CONTROLS = new ConcurrentHashMap<>();
 
     private final Path root = findRoot();
@@ -76,8 +76,8 @@ public final class MutantRunner
     private final List<Class<?>> places;
 
     /**
-     * The target has {@code static run(long seed)}, whose result has a {@code failure()} and an {@code invariant()}.
-     * {@code more} has one class of each further place that classes come from.
+     * {@code target} must have a method {@code static run(long seed)}, whose result has {@code failure()} and {@code
+     * invariant()}. {@code more} has one class from each further class path entry that is needed.
      */
     public MutantRunner(final Class<?> target, final Class<?>... more)
     {
@@ -85,7 +85,7 @@ public final class MutantRunner
         places = Stream.concat(Stream.concat(PLACES.stream(), Stream.of(target)), Stream.of(more)).toList();
     }
 
-    /** How many seeds it took to catch a mutant, and the invariant that did; 0 and null if it was not caught. */
+    /** How many seeds it took to detect a mutant, and the invariant that broke; 0 and null if it was not detected. */
     public record Result(int seedsNeeded, String invariant, String failure)
     {
         boolean isKilled()
@@ -95,9 +95,9 @@ public final class MutantRunner
     }
 
     /**
-     * Runs up to {@code seeds} consecutive seeds with a mutant, or with none if that is null, until one fails that does
-     * not fail without it. The unchanged code runs in the same kind of class loader, so that a fault of that loader
-     * catches no mutant.
+     * Runs up to {@code seeds} consecutive seeds, until one fails with the mutant but passes without it. A null mutant
+     * tests the unpatched code. The unpatched code runs in the same kind of class loader, so that a problem of that
+     * loader is not mistaken for a detected mutant.
      */
     Result run(final Mutant mutant, final long firstSeed, final int seeds)
     {
@@ -125,7 +125,7 @@ public final class MutantRunner
         }
     }
 
-    /** Fails if a line that the mutant changes is not there, or if the new one does not fit the code around it. */
+    /** Compiles the patched files. Fails if the text to replace is missing, or if the result does not compile. */
     Map<String, byte[]> compile(final Mutant mutant)
     {
         return MemoryCompiler.compile(classPath(), mutant.texts(this::read));
@@ -215,7 +215,7 @@ public final class MutantRunner
         }
     }
 
-    /** The directory with the core's sources below it: this one or one above it. */
+    /** The repository's root: the working directory, or the nearest parent that contains the core's sources. */
     private static Path findRoot()
     {
         for (Path directory = Path.of("").toAbsolutePath(); directory != null; directory = directory.getParent())
@@ -228,7 +228,7 @@ public final class MutantRunner
         throw new AssertionError("no " + CORE + " above " + Path.of("").toAbsolutePath());
     }
 
-    /** Loads the project's classes itself, mutated ones first, and leaves all others to the loader of the test. */
+    /** Loads Synod's classes, preferring the patched ones, and delegates all other classes to the test's loader. */
     private static final class MutantLoader extends URLClassLoader
     {
         private final Map<String, byte[]> changed;
