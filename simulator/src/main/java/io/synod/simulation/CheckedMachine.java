@@ -72,13 +72,8 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
             final String difference = expected.differenceFrom(outcome, "others", "member " + memberId);
             if (difference != null)
             {
-                throw restoredAt == 0 ?
-                    new Failure(
-                    "the state machine is not deterministic: instances applied the same commands", difference,
-                        null) :
-                    new Failure("a state machine restored from a snapshot differs from the one that wrote it",
-                        difference + "\n    The snapshot was taken " + judge.reference().describePosition(restoredAt),
-                        null);
+                throw restoredAt == 0 ? new Failure(Reference.NOT_DETERMINISTIC, difference, null) :
+                    judge.reference().restoredDiffers(difference, restoredAt);
             }
             judge.checkInvariants(machine);
             index++;

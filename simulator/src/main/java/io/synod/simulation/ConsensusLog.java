@@ -24,8 +24,8 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
 
     private final VirtualWorld world;
     private final ConsensusCatalog catalog;
-    /** The running replicas, by node. */
-    private final Map<Integer, Context> contexts = new HashMap<>();
+    /** The processes of the running replicas, by node. */
+    private final Map<Integer, VirtualProcess> processes = new HashMap<>();
 
     ConsensusLog(final ConsensusCatalog catalog, final LogInfo info, final MachineKind kind)
     {
@@ -37,8 +37,15 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     @Override
     public ReplicatedStateMachine newMachine(final int memberId)
     {
-        final Context context = new Context(memberId);
-        contexts.put(memberId, context);
+        final ReplicaContext context = new ReplicaContext(catalog, info, memberId)
+        {
+            @Override
+            public boolean isLeader()
+            {
+                return process.isAlive() && catalog.nodes.leads(logId(), memberId());
+            }
+        };
+        processes.put(memberId, context.process);
         return kind == null ? (command, reply) -> {} : kind.create(context);
     }
 
@@ -46,7 +53,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     public void onCrash(final int memberId)
     {
         processOn(memberId).ifPresent(VirtualProcess::kill);
-        contexts.remove(memberId);
+        processes.remove(memberId);
     }
 
     @Override
@@ -57,7 +64,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
 
     Optional<VirtualProcess> processOn(final int nodeId)
     {
-        return Optional.ofNullable(contexts.get(nodeId)).map(context -> context.process);
+        return Optional.ofNullable(processes.get(nodeId));
     }
 
     @Override
@@ -114,7 +121,7 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     {
         final List<Integer> replicas =
             catalog.nodes.logs().stream().filter(log -> log.id() == info.id()).findAny().orElseThrow().replicas();
-        final int node = replicas.get(world.random.nextInt(replicas.size()));
+        final int node = world.pick(replicas);
         final NodeFaults faults = catalog.nodes.faults();
         world.onFault(fault.name(), "node " + node + " with a replica of " + info.name());
         switch (fault)
@@ -138,20 +145,5 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
     void stopLeader(final long durationNs)
     {
         catalog.nodes.faults().stopLog(info.id(), durationNs);
-    }
-
-    /** The context of a replica, from one start to the next crash. */
-    private final class Context extends ReplicaContext
-    {
-        private Context(final int memberId)
-        {
-            super(catalog, info, memberId);
-        }
-
-        @Override
-        public boolean isLeader()
-        {
-            return process.isAlive() && catalog.nodes.leads(info.id(), memberId());
-        }
     }
 }

@@ -21,6 +21,10 @@ final class Reference<M extends ReplicatedStateMachine>
     private static final int SNAPSHOT_INTERVAL = 8;
     /** The budget of snapshot bytes per command, timer or query, so that large snapshots are compared less often. */
     private static final int SNAPSHOT_BUDGET = 1 << 12;
+    static final String NOT_DETERMINISTIC =
+        "the state machine is not deterministic: instances applied the same commands";
+    private static final String RESTORED_DIFFERS =
+        "a state machine restored from a snapshot differs from the one that wrote it";
 
     /** A query to the state after {@code index} commands and timers. */
     private record QueryKey(int index, ByteBuffer text, WatchedQuery.Delay delay)
@@ -83,13 +87,8 @@ final class Reference<M extends ReplicatedStateMachine>
         final boolean withSnapshot = snapshotBytes <= (long)SNAPSHOT_BUDGET * (events.size() + 1);
         final Outcome outcome = first.apply(event, null, withSnapshot);
         snapshotBytes += outcome.snapshot() == null ? 0 : outcome.snapshot().limit();
-        final String difference =
-            outcome.differenceFrom(second.apply(event, null, withSnapshot), "one", "another");
-        if (difference != null)
-        {
-            throw new Failure("the state machine is not deterministic: instances applied the same commands", difference,
-                null);
-        }
+        failIfDifferent(
+            NOT_DETERMINISTIC, outcome.differenceFrom(second.apply(event, null, withSnapshot), "one", "another"));
         events.add(event);
         outcomes.add(outcome);
         if (restored != null)
@@ -130,10 +129,15 @@ final class Reference<M extends ReplicatedStateMachine>
         queries++;
         final boolean withSnapshot = before.snapshot() != null && queriedBytes <= (long)SNAPSHOT_BUDGET * queries;
         queriedBytes += withSnapshot ? before.snapshot().limit() : 0;
-        final String difference = before.stateDifferenceFrom(instance.state(withSnapshot), "before", "after");
+        failIfDifferent("a query has changed the state",
+            before.stateDifferenceFrom(instance.state(withSnapshot), "before", "after"));
+    }
+
+    private static void failIfDifferent(final String what, final String difference)
+    {
         if (difference != null)
         {
-            throw new Failure("a query has changed the state", difference, null);
+            throw new Failure(what, difference, null);
         }
     }
 
@@ -152,9 +156,15 @@ final class Reference<M extends ReplicatedStateMachine>
             restored.apply(event, null, outcome.snapshot() != null), "written", "restored");
         if (difference != null)
         {
-            throw new Failure("a state machine restored from a snapshot differs from the one that wrote it",
-                difference + "\n    The snapshot was taken " + describePosition(restoredAt), null);
+            throw restoredDiffers(difference, restoredAt);
         }
+    }
+
+    /** The failure of an instance that was restored from the snapshot taken after {@code index} events. */
+    Failure restoredDiffers(final String difference, final int index)
+    {
+        return new Failure(
+            RESTORED_DIFFERS, difference + "\n    The snapshot was taken " + describePosition(index), null);
     }
 
     /** Restores the snapshot, either into a new instance or over an instance's existing state. */
@@ -166,12 +176,7 @@ final class Reference<M extends ReplicatedStateMachine>
             restored = new MachineInstance<>(machines.get(), null);
         }
         restored.restore(outcome.snapshot());
-        final String difference = outcome.stateDifferenceFrom(restored.state(true), "written", "restored");
-        if (difference != null)
-        {
-            throw new Failure("a state machine restored from a snapshot differs from the one that wrote it",
-                difference, null);
-        }
+        failIfDifferent(RESTORED_DIFFERS, outcome.stateDifferenceFrom(restored.state(true), "written", "restored"));
     }
 
     /** The sequence of the last command among the first {@code index} commands and timers; 0 if there is none. */

@@ -82,7 +82,7 @@ final class VirtualLog extends SimulatedLog
     @Override
     void inject(final LogsFault fault, final long durationNs)
     {
-        final VirtualReplica replica = anyReplica();
+        final VirtualReplica replica = world.pick(replicas);
         world.onFault(fault.name(), replica.process);
         switch (fault)
         {
@@ -165,7 +165,7 @@ final class VirtualLog extends SimulatedLog
         }
         else
         {
-            anyReplica().ask(query, query.consistency.leastSequence());
+            world.pick(replicas).ask(query, query.consistency.leastSequence());
         }
     }
 
@@ -188,11 +188,6 @@ final class VirtualLog extends SimulatedLog
         }
     }
 
-    private VirtualReplica anyReplica()
-    {
-        return replicas.get(world.random.nextInt(replicas.size()));
-    }
-
     /** Leaves the log without a leader for a while. The old leader learns only later that it has been replaced. */
     private void depose(final long durationNs)
     {
@@ -207,7 +202,7 @@ final class VirtualLog extends SimulatedLog
         {
             if (leader == null && kind != null && !isDropped && world.nowNs() >= leaderlessUntilNs)
             {
-                leader = anyReplica();
+                leader = world.pick(replicas);
                 leader.lead(true);
                 tick(leader);
             }

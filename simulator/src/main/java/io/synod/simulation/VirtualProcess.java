@@ -96,7 +96,7 @@ abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
     {
         if (!connections.isEmpty())
         {
-            List.copyOf(connections.values()).get(world.random.nextInt(connections.size())).cut(durationNs);
+            world.pick(List.copyOf(connections.values())).cut(durationNs);
         }
     }
 

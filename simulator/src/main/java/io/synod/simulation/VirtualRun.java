@@ -78,7 +78,7 @@ final class VirtualRun
                 if (!kinds.isEmpty())
                 {
                     final long mostMs = world.random.nextInt(8) == 0 ? 4_000 : 200;
-                    inject(any(kinds), world.between(1, mostMs * VirtualWorld.MS));
+                    inject(world.pick(kinds), world.between(1, mostMs * VirtualWorld.MS));
                 }
                 injectLater(kinds, intervalNs);
             }
@@ -89,22 +89,17 @@ final class VirtualRun
         });
     }
 
-    private <T> T any(final List<T> all)
-    {
-        return all.get(world.random.nextInt(all.size()));
-    }
-
     private void inject(final LogsFault kind, final long durationNs)
     {
         final List<SimulatedLog> logs = catalog.all().stream()
             .filter(log -> log.kind != null || world.hasConsensus()).toList();
         if (kind.strikesProgram() && !running.isEmpty())
         {
-            inject(kind, any(running), durationNs);
+            inject(kind, world.pick(running), durationNs);
         }
         else if (!kind.strikesProgram() && !logs.isEmpty())
         {
-            any(logs).inject(kind, durationNs);
+            world.pick(logs).inject(kind, durationNs);
         }
     }
 

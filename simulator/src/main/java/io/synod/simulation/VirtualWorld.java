@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -72,6 +73,11 @@ final class VirtualWorld
     long between(final long least, final long limit)
     {
         return least + (long)(random.nextDouble() * (limit - least));
+    }
+
+    <T> T pick(final List<T> choices)
+    {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     void beginFaultPeriod()

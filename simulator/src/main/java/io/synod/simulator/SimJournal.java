@@ -308,7 +308,8 @@ final class SimJournal implements Journal
         public void onAcceptRecord(final long ballot, final long slot, final long chainFrom, final long recoveryEnd)
         {
             expect(record -> record.ballot() == ballot && record.slot() == slot && record.chainFrom() == chainFrom &&
-                record.recoveryEnd() == recoveryEnd && isAccept(record));
+                record.recoveryEnd() == recoveryEnd &&
+                (record.type() == MemoryRecord.Type.ACCEPT || record.type() == MemoryRecord.Type.RE_ACCEPT));
             handler.onAcceptRecord(ballot, slot, chainFrom, recoveryEnd);
         }
 
@@ -372,11 +373,6 @@ final class SimJournal implements Journal
         Violation.check(isRead == isExpected, "S2", "a slot is there in one journal only", memberId, slot);
         Violation.check(!isRead || hasSameHead(read, expected), "S2",
             "another entry is read than was appended", memberId, slot);
-    }
-
-    private static boolean isAccept(final MemoryRecord record)
-    {
-        return record.type() == MemoryRecord.Type.ACCEPT || record.type() == MemoryRecord.Type.RE_ACCEPT;
     }
 
     private static boolean hasSameHead(final Entry a, final Entry b)

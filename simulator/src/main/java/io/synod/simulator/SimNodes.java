@@ -4,7 +4,6 @@ package io.synod.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 
 /**
  * Nodes that run several logs, each a {@link SimCluster}. The logs share the time, the state of the links, and each
@@ -55,23 +54,8 @@ final class SimNodes
     /** The totals of all logs. */
     SimReport report(final long seed, final String failure)
     {
-        final List<SimReport> reports = logs.stream().map(log -> SimRun.report(log, null, false)).toList();
-        final ToLongFunction<ToLongFunction<SimReport>> sum = count -> reports.stream().mapToLong(count).sum();
-        return new SimReport(
-            seed,
-            failure,
-            trace.digest() + sum.applyAsLong(SimReport::digest),
-            events.nowNs(),
-            sum.applyAsLong(SimReport::steps),
-            sum.applyAsLong(SimReport::elections),
-            sum.applyAsLong(SimReport::crashes),
-            network.linkChanges() + sum.applyAsLong(SimReport::linkChanges),
-            sum.applyAsLong(SimReport::commands),
-            sum.applyAsLong(SimReport::slots),
-            network.sent() + sum.applyAsLong(SimReport::messages),
-            sum.applyAsLong(SimReport::truncations),
-            sum.applyAsLong(SimReport::installs),
-            sum.applyAsLong(SimReport::memberships),
-            false);
+        final SimReport ofNodes = new SimReport(seed, failure, trace.digest(), events.nowNs(), 0, 0, 0,
+            network.linkChanges(), 0, 0, network.sent(), 0, 0, 0, false);
+        return logs.stream().map(log -> SimRun.report(log, null, false)).reduce(ofNodes, SimReport::plus);
     }
 }

@@ -89,11 +89,6 @@ public record SimOptions(
             clients.withoutFaults(), 0, 0, 0, 0, 1, 0, disks.withoutRot(), hasTimeServer);
     }
 
-    public SimOptions withoutRot()
-    {
-        return withDisks(disks.withoutRot());
-    }
-
     public SimOptions withLimits(final Limits newLimits)
     {
         return new SimOptions(

@@ -34,6 +34,22 @@ public record SimReport(
     long memberships,
     boolean leaderLate)
 {
+    /** The report of a run that has not executed anything. */
+    static SimReport empty(final long seed, final String failure)
+    {
+        return new SimReport(seed, failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
+    }
+
+    /** Adds another report's digest and counts. The seed, the outcome and the virtual time stay the same. */
+    SimReport plus(final SimReport other)
+    {
+        return new SimReport(
+            seed, failure, digest + other.digest, virtualNs, steps + other.steps, elections + other.elections,
+            crashes + other.crashes, linkChanges + other.linkChanges, commands + other.commands, slots + other.slots,
+            messages + other.messages, truncations + other.truncations, installs + other.installs,
+            memberships + other.memberships, leaderLate);
+    }
+
     public boolean isFailure()
     {
         return failure != null;

@@ -101,7 +101,7 @@ public final class SimRun
             failure = describe(found);
         }
         return simulation != null ? report(simulation.cluster, failure, simulation.isLeaderLate) :
-            new SimReport(options.seed(), failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);
+            SimReport.empty(options.seed(), failure);
     }
 
     /** Runs a simulation, and returns its failure; null if it has none. */

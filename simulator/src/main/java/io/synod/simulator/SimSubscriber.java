@@ -72,15 +72,9 @@ final class SimSubscriber extends SimPolled implements CommandHandler
     {
         if (!isDone)
         {
-            allLinks().forEach(SimLinks::crash);
+            Stream.of(links, saver == null ? null : saver.links()).filter(Objects::nonNull).forEach(SimLinks::crash);
             start();
         }
-    }
-
-    /** The links of the subscription and of the saved position, as far as they exist. */
-    private Stream<SimLinks> allLinks()
-    {
-        return Stream.of(links, saver == null ? null : saver.links()).filter(Objects::nonNull);
     }
 
     /** Restarts the subscriber, because a restore loses what was read or saved after the backup. */

@@ -12,15 +12,7 @@ public final class SimTotals
     private long seeds;
     private long failures;
     private long virtualNs;
-    private long steps;
-    private long elections;
-    private long crashes;
-    private long linkChanges;
-    private long commands;
-    private long messages;
-    private long truncations;
-    private long installs;
-    private long memberships;
+    private SimReport sum = SimReport.empty(0, null);
     private long lateLeaders;
     private long measuredRuns;
     private long wideAreaRuns;
@@ -32,15 +24,7 @@ public final class SimTotals
         seeds++;
         failures += report.isFailure() ? 1 : 0;
         virtualNs += report.virtualNs();
-        steps += report.steps();
-        elections += report.elections();
-        crashes += report.crashes();
-        linkChanges += report.linkChanges();
-        commands += report.commands();
-        messages += report.messages();
-        truncations += report.truncations();
-        installs += report.installs();
-        memberships += report.memberships();
+        sum = sum.plus(report);
         lateLeaders += report.leaderLate() ? 1 : 0;
     }
 
@@ -51,17 +35,17 @@ public final class SimTotals
 
     public long elections()
     {
-        return elections;
+        return sum.elections();
     }
 
     public long crashes()
     {
-        return crashes;
+        return sum.crashes();
     }
 
     public long linkChanges()
     {
-        return linkChanges;
+        return sum.linkChanges();
     }
 
     public long virtualNs()
@@ -78,9 +62,9 @@ public final class SimTotals
                 "%,.0f link changes, %,.0f commands; %,d steps, %,d messages; %,.0f times real time per core; " +
                 "%,d truncations, %,d snapshots from peers, %,d changes of members; " +
                 "%,d leaders later than 4 timeouts after the healing; %,d measured and %,d wide-area runs",
-            seeds, seconds, threads, failures, 60 * seeds / seconds, 60 * elections / seconds, 60 * crashes / seconds,
-            60 * linkChanges / seconds, 60 * commands / seconds, steps, messages,
-            virtualNs / 1e9 / seconds / threads, truncations, installs, memberships, lateLeaders, measuredRuns,
-            wideAreaRuns);
+            seeds, seconds, threads, failures, 60 * seeds / seconds, 60 * elections() / seconds,
+            60 * crashes() / seconds, 60 * linkChanges() / seconds, 60 * sum.commands() / seconds, sum.steps(),
+            sum.messages(), virtualNs / 1e9 / seconds / threads, sum.truncations(), sum.installs(), sum.memberships(),
+            lateLeaders, measuredRuns, wideAreaRuns);
     }
 }

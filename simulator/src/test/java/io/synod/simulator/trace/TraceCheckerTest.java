@@ -105,7 +105,8 @@ final class TraceCheckerTest
         for (long seed = FROM_SEED; seed < FROM_SEED + SEEDS; seed++)
         {
             final TraceChecker checker = new TraceChecker();
-            final SimOptions drawn = SimOptions.draw(seed).withoutRot();
+            final SimOptions withRot = SimOptions.draw(seed);
+            final SimOptions drawn = withRot.withDisks(withRot.disks().withoutRot());
             final SimOptions options = drawn.withDisks(drawn.disks().withoutSnapshots());
             // The model of the traces has one membership, and one cluster.
             final Set<Integer> changes = FaultPlan.draw(options, number -> true).stream()
