@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.connections;
 
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.channel.EventLoop;
@@ -61,13 +62,13 @@ public final class ConnectionThreads implements AutoCloseable
         return loop;
     }
 
-    /** Stops the threads once they are idle, without waiting for them. Call this after the server has stopped. */
+    /**
+     * Stops the threads once they are idle, without waiting for them: they are daemon threads. Call this after the
+     * server has stopped.
+     */
     @Override
     public void close()
     {
-        loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).addListener(ended ->
-        {
-            // No need to wait: they are daemon threads.
-        });
+        final Future<?> unused = loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -22,34 +22,34 @@ import io.synod.protocol.ConfigException;
 public final class CurrentTls implements Supplier<SslContext>
 {
     /** Files are reloaded only after this delay, because a certificate and its key are not replaced atomically. */
-    private static final long WRITING_SECONDS = 1;
+    private static final long SETTLE_SECONDS = 1;
 
     private static final FileTime NEVER = FileTime.fromMillis(0);
 
     private final PemFiles pem;
-    private final UnaryOperator<SslContextBuilder> more;
+    private final UnaryOperator<SslContextBuilder> customizer;
     private List<FileTime> times = List.of();
     private SslContext context;
 
     /** Loads the files. See {@link PemFiles#read} for parameters and exceptions. */
-    public CurrentTls(final PemFiles pem, final UnaryOperator<SslContextBuilder> more)
+    public CurrentTls(final PemFiles pem, final UnaryOperator<SslContextBuilder> customizer)
     {
         this.pem = pem;
-        this.more = more;
-        context = pem.read(more);
+        this.customizer = customizer;
+        context = pem.read(customizer);
     }
 
     @Override
     public synchronized SslContext get()
     {
         final List<FileTime> now = pem.all().stream().map(CurrentTls::timeOf).toList();
-        final FileTime written = FileTime.from(Instant.now().minusSeconds(WRITING_SECONDS));
+        final FileTime written = FileTime.from(Instant.now().minusSeconds(SETTLE_SECONDS));
         if (!now.equals(times) && now.stream().allMatch(time -> time.compareTo(written) < 0))
         {
             times = now;
             try
             {
-                context = pem.read(more);
+                context = pem.read(customizer);
             }
             catch (final ConfigException ex)
             {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * I/O threads and TLS, shared by the etcd and ZooKeeper gateways.
+ * I/O threads and TLS, shared by the gateways.
  *
  * <p>May import: Netty, and {@code io.synod.protocol} for configuration errors.
  */

@@ -50,8 +50,8 @@ final class Access implements ServerInterceptor
      * How long a gateway may cache the fact that authentication is disabled. A call that enables authentication delays
      * its response by the same time.
      */
-    private static final long TRUST_MS = 1_000;
-    private static final long TRUST_NS = TimeUnit.MILLISECONDS.toNanos(TRUST_MS);
+    private static final long CACHE_MS = 1_000;
+    private static final long CACHE_NS = TimeUnit.MILLISECONDS.toNanos(CACHE_MS);
 
     /** How long a sign-in waits for the gateway's public key to be stored. */
     private static final long PUBLISH_SECONDS = 5;
@@ -60,15 +60,15 @@ final class Access implements ServerInterceptor
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> AUTHORIZATION =
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Caller NOBODY = new Caller(null, null, "");
-    private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", NOBODY);
+    private static final Caller ANONYMOUS = new Caller(null, null, "");
+    private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", ANONYMOUS);
 
     /** The result of a query for the users, and the time at which the query was sent. */
-    private record Known(Users users, long askedNs)
+    private record CachedUsers(Users users, long sentNs)
     {
-        boolean isTrusted(final long forNs)
+        boolean isDisabledWithin(final long maxAgeNs)
         {
-            return !users.isEnabled && System.nanoTime() - askedNs < forNs;
+            return !users.isEnabled && System.nanoTime() - sentNs < maxAgeNs;
         }
     }
 
@@ -77,10 +77,10 @@ final class Access implements ServerInterceptor
     private final LeaderWatch leader;
     private final boolean usesCertificates;
     private final Tokens tokens = new Tokens();
-    private volatile Known known = new Known(Users.NONE, System.nanoTime() - TRUST_NS);
-    private CompletableFuture<Known> asking = CompletableFuture.completedFuture(known);
-    /** The next query, for calls that arrived after {@code asking} was sent; null if there are none. */
-    private CompletableFuture<Known> waiting;
+    private volatile CachedUsers cached = new CachedUsers(Users.NONE, System.nanoTime() - CACHE_NS);
+    private CompletableFuture<CachedUsers> currentQuery = CompletableFuture.completedFuture(cached);
+    /** The next query, for calls that arrived after {@code currentQuery} was sent; null if there are none. */
+    private CompletableFuture<CachedUsers> nextQuery;
 
     /** If {@code usesCertificates} is set, the common name in a client's certificate is its user name. */
     Access(
@@ -127,10 +127,16 @@ final class Access implements ServerInterceptor
         return current().thenApply(now -> rightsOf(caller, now.users()));
     }
 
+    /** Fails unless the caller of the gRPC call that is starting on this thread has the root role. */
+    CompletableFuture<Void> requireAdmin()
+    {
+        return rights().thenAccept(Rights::checkAdmin);
+    }
+
     /** Like {@link #rights}, for calls that work without a leader: falls back to the nearest member's state. */
     CompletableFuture<Rights> rightsNearby(final Caller caller)
     {
-        return leader.newestOr(() -> current().thenApply(Known::users), this::nearest)
+        return leader.newestOr(() -> current().thenApply(CachedUsers::users), this::nearest)
             .thenApply(users -> rightsOf(caller, users));
     }
 
@@ -148,11 +154,11 @@ final class Access implements ServerInterceptor
      * Runs a query that any authenticated client may make, even without a leader. It runs concurrently with the check,
      * so that an isolated gateway waits for the leader only once.
      */
-    <T> CompletableFuture<T> ifKnown(final Supplier<CompletableFuture<T>> query)
+    <T> CompletableFuture<T> ifAuthenticated(final Supplier<CompletableFuture<T>> query)
     {
-        final CompletableFuture<Void> checked = rightsNearby(caller()).thenAccept(Rights::checkKnown);
+        final CompletableFuture<Void> checked = rightsNearby(caller()).thenAccept(Rights::checkAuthenticated);
         final CompletableFuture<T> answer = query.get();
-        return checked.thenCompose(may -> answer);
+        return checked.thenCompose(passed -> answer);
     }
 
     /** Rejects an administrative call as unsupported. Callers without the root role get etcd's usual error. */
@@ -167,16 +173,16 @@ final class Access implements ServerInterceptor
 
     private CompletableFuture<Users> nearest()
     {
-        final Known now = known;
-        return now.isTrusted(TRUST_NS) ? CompletableFuture.completedFuture(now.users()) :
+        final CachedUsers now = cached;
+        return now.isDisabledWithin(CACHE_NS) ? CompletableFuture.completedFuture(now.users()) :
             // The nearest member may lag behind the cached users.
-            read(now, Consistency.LOCAL).thenApply(found -> found.users().orNewer(known.users()));
+            read(now, Consistency.LOCAL).thenApply(found -> found.users().orNewer(cached.users()));
     }
 
     /** Reads the users with a linearizable query, bypassing the cache. */
     CompletableFuture<Users> users()
     {
-        return ask().thenApply(Known::users);
+        return query().thenApply(CachedUsers::users);
     }
 
     Rights rightsOf(final Caller caller, final Users users)
@@ -199,71 +205,60 @@ final class Access implements ServerInterceptor
     }
 
     /** Reads the users, or returns the cached state if authentication was recently found to be disabled. */
-    private CompletableFuture<Known> current()
+    private CompletableFuture<CachedUsers> current()
     {
-        final Known now = known;
-        if (!now.isTrusted(TRUST_NS))
+        final CachedUsers now = cached;
+        if (!now.isDisabledWithin(CACHE_NS))
         {
-            return ask();
+            return query();
         }
-        if (!now.isTrusted(TRUST_NS / 2))
+        if (!now.isDisabledWithin(CACHE_NS / 2))
         {
             // Refresh early, so that calls under steady load never wait.
-            ask().exceptionally(ex -> null);
+            query().exceptionally(ex -> null);
         }
         return CompletableFuture.completedFuture(now);
     }
 
-    private synchronized CompletableFuture<Known> ask()
+    private synchronized CompletableFuture<CachedUsers> query()
     {
-        if (waiting != null)
+        if (nextQuery != null)
         {
-            return waiting;
+            return nextQuery;
         }
-        if (asking.isDone())
+        if (currentQuery.isDone())
         {
-            asking = read(known, Consistency.LINEARIZABLE).thenApply(this::learn);
-            return asking;
+            currentQuery = read(cached, Consistency.LINEARIZABLE).thenApply(this::cache);
+            return currentQuery;
         }
         // The query in flight began before this call, so its result may be stale.
-        final CompletableFuture<Known> next = new CompletableFuture<>();
-        waiting = next;
-        asking.whenComplete((before, ex) -> askAgain(next)).exceptionally(ex -> null);
+        final CompletableFuture<CachedUsers> next = new CompletableFuture<>();
+        nextQuery = next;
+        currentQuery.whenComplete((before, ex) -> startNextQuery(next)).exceptionally(ex -> null);
         return next;
     }
 
-    private void askAgain(final CompletableFuture<Known> next)
+    private void startNextQuery(final CompletableFuture<CachedUsers> next)
     {
-        final CompletableFuture<Known> begun;
+        final CompletableFuture<CachedUsers> begun;
         synchronized (this)
         {
-            waiting = null;
-            begun = ask();
+            nextQuery = null;
+            begun = query();
         }
-        begun.whenComplete((now, ex) -> complete(next, now, ex)).exceptionally(ex -> null);
+        begun.handle((now, ex) -> ex == null ? next.complete(now) : next.completeExceptionally(ex))
+            .exceptionally(ex -> null);
     }
 
-    private static <T> void complete(final CompletableFuture<T> next, final T value, final Throwable ex)
+    private CachedUsers cache(final CachedUsers now)
     {
-        if (ex == null)
-        {
-            next.complete(value);
-        }
-        else
-        {
-            next.completeExceptionally(ex);
-        }
-    }
-
-    private Known learn(final Known now)
-    {
-        known = now;
+        cached = now;
         return now;
     }
 
-    private CompletableFuture<Known> read(final Known before, final Consistency consistency)
+    private CompletableFuture<CachedUsers> read(final CachedUsers before, final Consistency consistency)
     {
-        final long askedNs = System.nanoTime();
+        final long sentNs = System.nanoTime();
         final byte[] old = before.users().toBytes();
         return store.users(old, consistency).handle((bytes, ex) ->
         {
@@ -271,7 +266,7 @@ final class Access implements ServerInterceptor
             {
                 throw new CompletionException(ex);
             }
-            return new Known(ex != null || bytes == old ? before.users() : Users.of(bytes), askedNs);
+            return new CachedUsers(ex != null || bytes == old ? before.users() : Users.of(bytes), sentNs);
         });
     }
 
@@ -291,7 +286,7 @@ final class Access implements ServerInterceptor
      */
     CompletableFuture<Users> change(final Caller caller, final UnaryOperator<Users> change)
     {
-        return ask().thenCompose(now ->
+        return query().thenCompose(now ->
         {
             rightsOf(caller, now.users()).checkAdmin();
             final Users next = change.apply(now.users());
@@ -299,10 +294,10 @@ final class Access implements ServerInterceptor
             {
                 return CompletableFuture.completedFuture(next);
             }
-            return checkMembers(now).thenCompose(may -> store.replaceUsers(next.toBytes())).thenCompose(isDone ->
+            return checkMembers(now).thenCompose(checked -> store.replaceUsers(next.toBytes())).thenCompose(isDone ->
                 !isDone ? change(caller, change) : next.isEnabled && !now.users().isEnabled ?
                     CompletableFuture.supplyAsync(() -> next,
-                        CompletableFuture.delayedExecutor(TRUST_MS, TimeUnit.MILLISECONDS)) :
+                        CompletableFuture.delayedExecutor(CACHE_MS, TimeUnit.MILLISECONDS)) :
                     CompletableFuture.completedFuture(next));
         });
     }
@@ -327,12 +322,12 @@ final class Access implements ServerInterceptor
     }
 
     /** Rejects the creation of the first user or role unless all members run a release that can store it. */
-    private CompletableFuture<Void> checkMembers(final Known now)
+    private CompletableFuture<Void> checkMembers(final CachedUsers now)
     {
         return now.users().toBytes().length > 0 ? CompletableFuture.completedFuture(null) :
-            cluster.isUpToDate().thenAccept(isSo ->
+            cluster.isUpToDate().thenAccept(isUpToDate ->
             {
-                if (!isSo)
+                if (!isUpToDate)
                 {
                     throw Status.UNAVAILABLE.withDescription("synod: to add the first user or role, all " +
                         "members must be reachable and run release 0.0.3 or later").asRuntimeException();
@@ -346,7 +341,7 @@ final class Access implements ServerInterceptor
      */
     CompletableFuture<Void> checkLeases(final Rights rights, final Collection<Long> leases)
     {
-        rights.checkKnown();
+        rights.checkAuthenticated();
         return rights.isRoot ? CompletableFuture.completedFuture(null) : checkKeys(leases, rights::checkWrite);
     }
 

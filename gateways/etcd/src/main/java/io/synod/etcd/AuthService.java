@@ -50,13 +50,12 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.User;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
 /** etcd's Auth service: manages users, roles and key permissions. */
 final class AuthService extends AuthGrpc.AuthImplBase
 {
-    /** The field numbers in user requests that the generated messages lack. */
+    /** The numbers of fields that etcd's user requests have, and that jetcd's generated messages lack. */
     private static final int OPTIONS_FIELD = 3;
     private static final int NO_PASSWORD_FIELD = 1;
     private static final int ADDED_HASH_FIELD = 4;
@@ -76,9 +75,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     /** Returns the service definition, including AuthStatus, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
-        final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(AuthGrpc.SERVICE_NAME);
-        bindService().getMethods().forEach(all::addMethod);
-        return all.addMethod(MissingCalls.authStatus(), ServerCalls.asyncUnaryCall(this::status)).build();
+        return MissingCalls.addTo(this, MissingCalls.STATUS, this::status);
     }
 
     private void status(final DynamicMessage request, final StreamObserver<DynamicMessage> observer)
@@ -106,11 +103,8 @@ final class AuthService extends AuthGrpc.AuthImplBase
         final Function<ResponseHeader, T> answer)
     {
         final Access.Caller caller = Access.caller();
-        Answers.send(observer, () -> access.rights().thenCompose(rights ->
-        {
-            rights.checkAdmin();
-            return hash.get();
-        }).thenCompose(hashed -> access.change(caller, users -> change.apply(users, hashed)))
+        Answers.send(observer, () -> access.requireAdmin().thenCompose(checked -> hash.get())
+            .thenCompose(hashed -> access.change(caller, users -> change.apply(users, hashed)))
             .thenApply(users -> answer.apply(headers.now())));
     }
 
@@ -123,7 +117,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
             passwords.hash(password);
     }
 
-    private <T> void tell(final StreamObserver<T> observer, final BiFunction<Users, Rights, T> answer)
+    private <T> void read(final StreamObserver<T> observer, final BiFunction<Users, Rights, T> answer)
     {
         final Access.Caller caller = Access.caller();
         Answers.send(observer, () -> access.users().thenApply(
@@ -136,27 +130,18 @@ final class AuthService extends AuthGrpc.AuthImplBase
         final String address = Access.caller().address();
         Answers.send(observer, () -> access.users().thenCompose(users ->
         {
-            if (!users.isEnabled)
-            {
-                throw EtcdError.AUTH_NOT_ENABLED.exception();
-            }
+            EtcdError.AUTH_NOT_ENABLED.throwIf(!users.isEnabled);
             final User user = users.find(request.getName());
-            if (user == null)
-            {
-                throw EtcdError.AUTHENTICATION_FAILED.exception();
-            }
+            EtcdError.AUTHENTICATION_FAILED.throwIf(user == null);
             if (user.getPassword().isEmpty())
             {
                 // etcd has no status code for this error.
                 throw Status.UNKNOWN.withDescription("auth: authentication failed, password was given for no " +
                     "password user").asRuntimeException();
             }
-            return passwords.verify(address, request.getPassword(), user.getPassword()).thenCompose(isRight ->
+            return passwords.verify(address, request.getPassword(), user.getPassword()).thenCompose(isCorrect ->
             {
-                if (!isRight)
-                {
-                    throw EtcdError.AUTHENTICATION_FAILED.exception();
-                }
+                EtcdError.AUTHENTICATION_FAILED.throwIf(!isCorrect);
                 return access.signIn(users, user);
             }).thenApply(token -> AuthenticateResponse.newBuilder().setHeader(headers.now()).setToken(token).build());
         }));
@@ -205,7 +190,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     @Override
     public void userGet(final AuthUserGetRequest request, final StreamObserver<AuthUserGetResponse> observer)
     {
-        tell(observer, (users, rights) ->
+        read(observer, (users, rights) ->
         {
             rights.checkUser(request.getName());
             return AuthUserGetResponse.newBuilder().setHeader(headers.now())
@@ -216,7 +201,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     @Override
     public void userList(final AuthUserListRequest request, final StreamObserver<AuthUserListResponse> observer)
     {
-        tell(observer, (users, rights) ->
+        read(observer, (users, rights) ->
         {
             rights.checkAdmin();
             return AuthUserListResponse.newBuilder().setHeader(headers.now()).addAllUsers(users.names()).build();
@@ -265,7 +250,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     @Override
     public void roleGet(final AuthRoleGetRequest request, final StreamObserver<AuthRoleGetResponse> observer)
     {
-        tell(observer, (users, rights) ->
+        read(observer, (users, rights) ->
         {
             rights.checkRole(request.getRole());
             return AuthRoleGetResponse.newBuilder().setHeader(headers.now())
@@ -276,7 +261,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     @Override
     public void roleList(final AuthRoleListRequest request, final StreamObserver<AuthRoleListResponse> observer)
     {
-        tell(observer, (users, rights) ->
+        read(observer, (users, rights) ->
         {
             rights.checkAdmin();
             return AuthRoleListResponse.newBuilder().setHeader(headers.now()).addAllRoles(users.roleNames()).build();
@@ -296,10 +281,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
     {
         change(observer, users ->
         {
-            if (!request.hasPerm())
-            {
-                throw EtcdError.PERMISSION_NOT_GIVEN.exception();
-            }
+            EtcdError.PERMISSION_NOT_GIVEN.throwIf(!request.hasPerm());
             return users.grant(request.getName(), request.getPerm());
         }, header -> AuthRoleGrantPermissionResponse.newBuilder().setHeader(header).build());
     }

@@ -18,7 +18,6 @@ import io.etcd.jetcd.api.MemberUpdateResponse;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.protocol.MemberSet;
-import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberStatus;
 
@@ -38,11 +37,6 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         this.headers = headers;
     }
 
-    String ownHost()
-    {
-        return cluster.ownHost();
-    }
-
     /** Called once the gateway is listening, because the operating system may choose the port. */
     void ownUrl(final String url)
     {
@@ -52,7 +46,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
     @Override
     public void memberList(final MemberListRequest request, final StreamObserver<MemberListResponse> observer)
     {
-        Answers.send(observer, () -> access.ifKnown(cluster::status).thenApply(this::list));
+        Answers.send(observer, () -> access.ifAuthenticated(cluster::status).thenApply(this::list));
     }
 
     private MemberListResponse list(final Optional<MemberStatus> leader)
@@ -64,9 +58,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         {
             return answer.addMembers(member(0, false)).build();
         }
+        // Clients parse a peer address as a URL, although it does not serve HTTP.
         members.forEach(address -> answer.addMembers(member(address.memberId(), leader
             .filter(status -> MemberSet.contains(status.learners(), address.memberId())).isPresent())
-            .addPeerURLs(peerUrl(address))));
+            .addPeerURLs("http://" + address.endpoint())));
         if (ownUrl != null && answer.getMembersList().stream().allMatch(member -> member.getClientURLsCount() == 0))
         {
             // Otherwise a client that replaces its endpoints with this list would have none left.
@@ -82,12 +77,6 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         final String url = cluster.clientUrl(memberId) == null && cluster.isOwn(memberId) ? ownUrl :
             cluster.clientUrl(memberId);
         return url == null ? member : member.addClientURLs(url);
-    }
-
-    /** Formats the address as a URL, because clients parse it as one. It does not serve HTTP. */
-    private static String peerUrl(final MemberAddress address)
-    {
-        return "http://" + address.endpoint();
     }
 
     private void refuse(final StreamObserver<?> observer, final String command)

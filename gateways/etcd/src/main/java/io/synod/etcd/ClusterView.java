@@ -25,23 +25,28 @@ import io.synod.transport.client.MemberStatus;
 public final class ClusterView
 {
     /** How long the leader's status is cached. Some clients request it with every call. */
-    private static final long FRESH_NS = 2_000_000_000L;
-    private static final Duration MAX_TRANSFER = Duration.ofSeconds(5);
-    private static final Duration MAX_ANSWER = Duration.ofSeconds(2);
+    private static final long STATUS_CACHE_NS = 2_000_000_000L;
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     /**
      * The timeout for the leader's status. A live leader responds much sooner. Without a leader, clients wait this
      * long.
      */
-    private static final Duration MAX_LEADER_ANSWER = Duration.ofMillis(700);
+    private static final Duration LEADER_TIMEOUT = Duration.ofMillis(700);
 
     /** Null if the gateway does not run in a member's process. */
     final SynodNode node;
     /** Null if the members are unknown. */
     private final ClientConfig config;
     private final Map<Integer, String> clientUrls;
-    private CompletableFuture<Optional<MemberStatus>> asked;
-    private long askedNs;
+    private CompletableFuture<Optional<MemberStatus>> statusQuery;
+    private long statusQueryNs;
     private volatile long leaderBallot = Ballot.NONE;
+
+    private interface AdminCall<T>
+    {
+        T run(ClusterAdmin admin) throws InterruptedException;
+    }
 
     private ClusterView(final SynodNode node, final ClientConfig config, final Map<Integer, String> clientUrls)
     {
@@ -120,7 +125,7 @@ public final class ClusterView
         return node == null || node.leaderBallot() != Ballot.NONE;
     }
 
-    /** Returns the ballot's round as a Raft term: at least 1, and greater for each new leader. */
+    /** Returns the round of the leader's ballot as a Raft term: at least 1, and greater for each new leader. */
     long term()
     {
         final long ballot = ballot();
@@ -165,99 +170,66 @@ public final class ClusterView
         {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        if (asked == null || asked.isDone() && nowNs - askedNs > FRESH_NS)
+        if (statusQuery == null || statusQuery.isDone() && nowNs - statusQueryNs > STATUS_CACHE_NS)
         {
-            askedNs = nowNs;
-            asked = CompletableFuture.supplyAsync(this::ask, ClusterView::start);
+            statusQueryNs = nowNs;
+            statusQuery = withAdmin(this::findLeader);
         }
-        return asked;
+        return statusQuery;
     }
 
     /** Whether all members run a release that supports long values and users. Older ones report no release name. */
     CompletableFuture<Boolean> isUpToDate()
     {
-        return config == null ? CompletableFuture.completedFuture(false) : CompletableFuture.supplyAsync(() ->
-        {
-            try (ClusterAdmin admin = connect())
-            {
-                return admin.status(MAX_ANSWER).stream()
-                    .allMatch(answer -> answer.status() != null && !answer.status().release.isEmpty());
-            }
-            catch (final InterruptedException ex)
-            {
-                throw stopped();
-            }
-        }, ClusterView::start);
-    }
-
-    private ClusterAdmin connect()
-    {
-        return ClusterAdmin.connect(node == null ? config : node.clientConfig());
-    }
-
-    private static void start(final Runnable task)
-    {
-        Daemon.start("synod-etcd-members", task);
+        return config == null ? CompletableFuture.completedFuture(false) : withAdmin(admin ->
+            admin.status(STATUS_TIMEOUT).stream()
+                .allMatch(answer -> answer.status() != null && !answer.status().release.isEmpty()));
     }
 
     /** Transfers leadership, if the responding member is the leader. Completes when the target leads. */
-    CompletableFuture<Void> moveLeader(final long id)
+    CompletableFuture<?> moveLeader(final long id)
     {
         // A gateway without a member may have a stale view of the leader, so it leaves these checks to the members.
         final boolean isKnown = node != null || config == null;
-        if (isKnown && memberId() != leaderId())
-        {
-            throw EtcdError.NOT_LEADER.exception();
-        }
+        EtcdError.NOT_LEADER.throwIf(isKnown && memberId() != leaderId());
         if (isKnown && id == leaderId())
         {
             return CompletableFuture.completedFuture(null);
         }
-        if (config == null || id < 1 || id > numberOf(Ballot.MAX_MEMBER_ID))
-        {
-            throw EtcdError.BAD_TRANSFEREE.exception();
-        }
-        return CompletableFuture.runAsync(() -> handOver((int)id - 1), ClusterView::start);
+        EtcdError.BAD_TRANSFEREE.throwIf(config == null || id < 1 || id > numberOf(Ballot.MAX_MEMBER_ID));
+        return withAdmin(admin -> handOver(admin, (int)id - 1));
     }
 
-    private void handOver(final int memberId)
+    private Optional<MemberStatus> handOver(final ClusterAdmin admin, final int memberId) throws InterruptedException
     {
-        try (ClusterAdmin admin = connect())
+        final Optional<MemberStatus> leader = admin.leader(LEADER_TIMEOUT);
+        EtcdError.BAD_TRANSFEREE.throwIf(leader.isPresent() && !MemberSet.contains(leader.get().voters, memberId));
+        final MemberChangeResult result = admin.change(MemberChange.TRANSFER, memberId, TRANSFER_TIMEOUT);
+        EtcdError.TRANSFER_TIMEOUT.throwIf(result != MemberChangeResult.DONE);
+        return findLeader(admin);
+    }
+
+    private Optional<MemberStatus> findLeader(final ClusterAdmin admin) throws InterruptedException
+    {
+        final Optional<MemberStatus> leader = admin.leader(LEADER_TIMEOUT);
+        leader.ifPresent(status -> leaderBallot = status.leaderBallot);
+        return leader;
+    }
+
+    /** Runs a blocking call on a new thread, with a new connection to the members. */
+    private <T> CompletableFuture<T> withAdmin(final AdminCall<T> call)
+    {
+        return CompletableFuture.supplyAsync(() ->
         {
-            final Optional<MemberStatus> leader = admin.leader(MAX_LEADER_ANSWER);
-            if (leader.isPresent() && !MemberSet.contains(leader.get().voters, memberId))
+            try (ClusterAdmin admin = ClusterAdmin.connect(node == null ? config : node.clientConfig()))
             {
-                throw EtcdError.BAD_TRANSFEREE.exception();
+                return call.run(admin);
             }
-            if (admin.change(MemberChange.TRANSFER, memberId, MAX_TRANSFER) != MemberChangeResult.DONE)
+            catch (final InterruptedException ex)
             {
-                throw EtcdError.TRANSFER_TIMEOUT.exception();
+                Thread.currentThread().interrupt();
+                throw EtcdError.STOPPED.exception();
             }
-            admin.leader(MAX_LEADER_ANSWER).ifPresent(status -> leaderBallot = status.leaderBallot);
-        }
-        catch (final InterruptedException ex)
-        {
-            throw stopped();
-        }
-    }
-
-    private Optional<MemberStatus> ask()
-    {
-        try (ClusterAdmin admin = connect())
-        {
-            final Optional<MemberStatus> leader = admin.leader(MAX_LEADER_ANSWER);
-            leader.ifPresent(status -> leaderBallot = status.leaderBallot);
-            return leader;
-        }
-        catch (final InterruptedException ex)
-        {
-            throw stopped();
-        }
-    }
-
-    private static RuntimeException stopped()
-    {
-        Thread.currentThread().interrupt();
-        return EtcdError.STOPPED.exception();
+        }, task -> Daemon.start("synod-etcd-members", task));
     }
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
@@ -16,9 +16,9 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 
 /**
- * Runs a transaction's reads after it commits, when the store allows fewer ranges or a smaller response than they need.
- * Reads before the first write use the preceding revision, and reads after the last write use the transaction's
- * revision. Both revisions stay readable, so the client sees no difference.
+ * Runs a transaction's reads after it commits, if the transaction would exceed the store's limit on ranges or on the
+ * response size. Reads before the first write use the preceding revision, and reads after the last write use the
+ * transaction's revision. Both revisions stay readable, so the client sees no difference.
  */
 final class DeferredReads
 {
@@ -46,8 +46,8 @@ final class DeferredReads
     {
         return switch (op.getRequestCase())
         {
-            case REQUEST_RANGE ->
-                op.getRequestRange().getRangeEnd().isEmpty() ? 0 : Ranges.isCut(op.getRequestRange()) ? 2 : 1;
+            case REQUEST_RANGE -> op.getRequestRange().getRangeEnd().isEmpty() ? 0 :
+                Ranges.isLimitedByStore(op.getRequestRange()) ? 2 : 1;
             case REQUEST_DELETE_RANGE -> op.getRequestDeleteRange().getRangeEnd().isEmpty() ? 0 : 1;
             case REQUEST_TXN -> rangesIn(op.getRequestTxn());
             default -> 0;
@@ -70,18 +70,10 @@ final class DeferredReads
 
     private static List<RequestOp> without(final List<RequestOp> ops)
     {
-        final List<RequestOp> rest = new ArrayList<>();
-        for (int i = 0; i < ops.size(); i++)
-        {
-            if (!isLate(ops, i))
-            {
-                rest.add(ops.get(i));
-            }
-        }
-        return rest;
+        return IntStream.range(0, ops.size()).filter(index -> !isDeferred(ops, index)).mapToObj(ops::get).toList();
     }
 
-    private static boolean isLate(final List<RequestOp> ops, final int at)
+    private static boolean isDeferred(final List<RequestOp> ops, final int at)
     {
         // A read at an explicit revision is not deferred: if it fails, the transaction must change nothing.
         return ops.get(at).hasRequestRange() && ops.get(at).getRequestRange().getRevision() <= 0 &&
@@ -105,13 +97,13 @@ final class DeferredReads
         final long before,
         final Function<RangeRequest, CompletableFuture<RangeResponse>> read)
     {
-        final List<RequestOp> ops = answer.getSucceeded() ? request.getSuccessList() : request.getFailureList();
+        final List<RequestOp> ops = TxnAnswer.branch(request, answer.getSucceeded());
         final Iterator<ResponseOp> done = answer.getResponsesList().iterator();
         CompletableFuture<TxnResponse.Builder> all =
             CompletableFuture.completedFuture(answer.toBuilder().clearResponses());
         for (int i = 0; i < ops.size(); i++)
         {
-            final CompletableFuture<ResponseOp> next = isLate(ops, i) ? read(ops.get(i).getRequestRange(),
+            final CompletableFuture<ResponseOp> next = isDeferred(ops, i) ? read(ops.get(i).getRequestRange(),
                 isReadOnly(ops.subList(0, i)) ? before : answer.getHeader().getRevision(), read) :
                 CompletableFuture.completedFuture(done.next());
             all = all.thenCombine(next, TxnResponse.Builder::addResponses);

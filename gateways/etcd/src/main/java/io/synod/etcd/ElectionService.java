@@ -43,13 +43,8 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
     @Override
     public void campaign(final CampaignRequest request, final StreamObserver<CampaignResponse> observer)
     {
-        final CompletableFuture<Void> givenUp = new CompletableFuture<>();
-        final CompletableFuture<Waiter> entered =
-            queue.checkEntrant(request.getName(), request.getLease()).thenCompose(
-                may -> queue.enter(request.getName(), request.getLease(), request.getValue(), givenUp));
-        Answers.sendWithoutTimeout(observer, () -> Answers.withoutCodes(
-            entered.thenCompose(waiter -> queue.await(waiter, givenUp).thenApply(revision -> answer(waiter)))), () ->
-                queue.giveUp(entered, givenUp), () -> queue.onEnd(entered));
+        queue.acquire(request.getName(), request.getLease(), request.getValue(), observer,
+            (waiter, revision) -> CompletableFuture.completedFuture(answer(waiter)));
     }
 
     private CampaignResponse answer(final Waiter waiter)
@@ -112,7 +107,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
     @Override
     public void observe(final LeaderRequest request, final StreamObserver<LeaderResponse> observer)
     {
-        new Observation(request.getName(), observer).begin();
+        new Observation(request.getName(), observer).report(queue.checkedFirst(request.getName()));
     }
 
     /** Streams each new leader, and each new value of the current one. Rapid changes may be skipped. */
@@ -129,17 +124,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
             answers = new SharedObserver<>(observer, this::end);
         }
 
-        private void begin()
-        {
-            look(queue.checkedFirst(name));
-        }
-
-        private void look()
-        {
-            look(queue.first(name));
-        }
-
-        private void look(final CompletableFuture<LockQueue.First> found)
+        private void report(final CompletableFuture<LockQueue.First> found)
         {
             found.whenComplete((first, ex) ->
             {
@@ -163,7 +148,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
             });
             if ((watch == null || watch.end().isDone()) && answers.isOpen())
             {
-                watch = queue.watch(name, first.revision(), this::look);
+                watch = queue.watch(name, first.revision(), () -> report(queue.first(name)));
             }
         }
 

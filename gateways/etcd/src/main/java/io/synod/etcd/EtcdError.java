@@ -67,6 +67,14 @@ enum EtcdError
         return code.toStatus().withDescription(text).asRuntimeException();
     }
 
+    void throwIf(final boolean isViolated)
+    {
+        if (isViolated)
+        {
+            throw exception();
+        }
+    }
+
     /** Returns why the store refused a request, or null if the exception is not a refusal. */
     static Refusal refusalOf(final Throwable ex)
     {

@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ import io.synod.role.Limits;
 import io.synod.store.Store;
 import io.synod.store.StoreCapacity;
 import io.synod.store.StoreStatus;
+import io.synod.support.Daemon;
 
 /**
  * Serves the etcd API from the key-value store on a log:
@@ -56,13 +60,15 @@ public final class EtcdGateway implements AutoCloseable
     private final Store store;
     private final LockQueue queue;
     private final WatchService watches;
+    private final ClusterView cluster;
     private final ClusterService members;
     private final WaitingCalls waitingCalls = new WaitingCalls();
     private final WatchOrder watchOrder = new WatchOrder();
     private final List<ServerServiceDefinition> services;
     private final CallCounts calls;
     private final Metrics metrics;
-    private final RepeatedTasks tasks = new RepeatedTasks();
+    private final ScheduledExecutorService timer =
+        new ScheduledThreadPoolExecutor(1, new Daemon("synod-etcd-progress"));
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final ConnectionThreads connections = new ConnectionThreads(ConnectionThreads.DEFAULT_COUNT);
     private Server local;
@@ -72,7 +78,7 @@ public final class EtcdGateway implements AutoCloseable
 
     private EtcdGateway(final GatewayConfig config, final OrderedLog log)
     {
-        final ClusterView cluster = config.cluster != null ? config.cluster :
+        cluster = config.cluster != null ? config.cluster :
             log instanceof SynodNode node ? ClusterView.of(node) : ClusterView.unknown();
         loopLog = log instanceof SynodNode node ? LoopLog.on(node, connections.loop()) : null;
         store = Store.on(loopLog == null ? log : loopLog);
@@ -89,13 +95,28 @@ public final class EtcdGateway implements AutoCloseable
             new LockService(queue, headers).bindService(), new ElectionService(queue, headers).bindService(),
             new MaintenanceService(log, store, leader, cluster, access, headers).definition(),
             new AuthService(access, new Passwords(config.passwordCost, Passwords.newThread()), headers).definition(),
-            // As in etcd, it reports only that this process is serving, not the cluster's health.
+            // As in etcd, the gRPC health service reports only that this process is serving, not the cluster's health.
             new HealthStatusManager().getHealthService().bindService())
             .map(service -> ServerInterceptors.intercept(service, watchOrder, waitingCalls, rule, access)).toList();
         calls = new CallCounts(services);
         metrics = new Metrics(leader, cluster.node, watches, calls);
-        tasks.repeat(leader::look, LeaderWatch.LOOK_NS);
-        tasks.repeat(watches::reportIdle, config.progressNs);
+        repeat(leader::check, LeaderWatch.CHECK_INTERVAL_NS);
+        repeat(watches::reportIdle, config.progressNs);
+    }
+
+    private void repeat(final Runnable task, final long intervalNs)
+    {
+        final Future<?> unused = timer.scheduleWithFixedDelay(() ->
+        {
+            try
+            {
+                task.run();
+            }
+            catch (final OutOfMemoryError ex)
+            {
+                // Rethrowing would cancel the task. There may be free heap on its next run.
+            }
+        }, intervalNs, intervalNs, TimeUnit.NANOSECONDS);
     }
 
     /**
@@ -168,7 +189,7 @@ public final class EtcdGateway implements AutoCloseable
             .permitKeepAliveWithoutCalls(true)
             .addTransportFilter(watchOrder)
             .addServices(services).addStreamTracerFactory(calls).build().start();
-        final String host = config.address.getAddress().isAnyLocalAddress() ? members.ownHost() :
+        final String host = config.address.getAddress().isAnyLocalAddress() ? cluster.ownHost() :
             config.address.getHostString();
         if (host != null)
         {
@@ -206,7 +227,7 @@ public final class EtcdGateway implements AutoCloseable
             return;
         }
         final long startNs = System.nanoTime();
-        tasks.close();
+        timer.shutdown();
         watches.close();
         if (server != null)
         {

@@ -25,7 +25,6 @@ import io.synod.store.Refusal;
 import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.store.Txn;
-import io.synod.store.TxnResult;
 import io.synod.support.Causes;
 
 /** etcd's KV service: ranges, puts, deletions, transactions and compaction. */
@@ -63,7 +62,7 @@ final class KvService extends KVGrpc.KVImplBase
         final Consistency consistency = request.getSerializable() ? Consistency.LOCAL : Consistency.LINEARIZABLE;
         return store.read(Ranges.read(request), consistency).thenCompose(found ->
         {
-            if (!found.hasMore() || !Ranges.isCut(request))
+            if (!found.hasMore() || !Ranges.isLimitedByStore(request))
             {
                 return CompletableFuture.completedFuture(answer(request, found, found.count()));
             }
@@ -97,7 +96,7 @@ final class KvService extends KVGrpc.KVImplBase
             {
                 rights.check(request);
                 return access.checkLeases(rights, Set.of(request.getLease()));
-            }).thenCompose(may -> longValues.allowFor(request))
+            }).thenCompose(checked -> longValues.allowFor(request))
                 .thenCompose(done -> store.commit(Txn.of(OpTranslator.of(request))))
                 .thenApply(result -> TxnAnswer.put(request, result.results().get(0))
                     .setHeader(headers.at(result.revision())).build());
@@ -114,21 +113,16 @@ final class KvService extends KVGrpc.KVImplBase
             {
                 rights.check(request);
                 return store.commit(Txn.of(OpTranslator.of(request)));
-            }).thenApply(result -> answer(request, result))
+            }).thenApply(result -> TxnAnswer.delete(request, result.results().get(0))
+                .setHeader(headers.at(result.revision())).build())
                 .exceptionallyCompose(ex -> readDeleted(request, ex));
         });
-    }
-
-    private DeleteRangeResponse answer(final DeleteRangeRequest request, final TxnResult result)
-    {
-        return TxnAnswer.delete(request, result.results().get(0)).setHeader(headers.at(result.revision())).build();
     }
 
     /** If the deleted keys were too large for the store's response, reads them at the preceding revision. */
     private CompletableFuture<DeleteRangeResponse> readDeleted(final DeleteRangeRequest request, final Throwable ex)
     {
-        final StoreException refused = tooLong(ex);
-        if (refused == null)
+        if (!(Causes.unwrap(ex) instanceof StoreException refused) || refused.refusal() != Refusal.ANSWER_TOO_LONG)
         {
             return CompletableFuture.failedFuture(ex);
         }
@@ -153,7 +147,7 @@ final class KvService extends KVGrpc.KVImplBase
             {
                 rights.check(request);
                 return access.checkLeases(rights, rights.isRoot ? Set.of() : Rights.leasesOf(request));
-            }).thenCompose(may -> commit(request));
+            }).thenCompose(checked -> commit(request));
         });
     }
 
@@ -162,8 +156,8 @@ final class KvService extends KVGrpc.KVImplBase
         return DeferredReads.areNeeded(request) ? commitThenRead(request) :
             longValues.allowFor(request).thenCompose(done -> store.commit(OpTranslator.of(request)))
                 .thenApply(result -> TxnAnswer.of(request, result, headers.at(result.revision())))
-                .exceptionallyCompose(ex -> tooLong(ex) != null && DeferredReads.areAll(request) ?
-                    commitThenRead(request) : CompletableFuture.failedFuture(ex));
+                .exceptionallyCompose(ex -> EtcdError.refusalOf(ex) == Refusal.ANSWER_TOO_LONG &&
+                    DeferredReads.areAll(request) ? commitThenRead(request) : CompletableFuture.failedFuture(ex));
     }
 
     private CompletableFuture<TxnResponse> commitThenRead(final TxnRequest request)
@@ -174,27 +168,14 @@ final class KvService extends KVGrpc.KVImplBase
             TxnAnswer.of(first, result, headers.at(result.revision())), TxnAnswer.before(first, result), this::range));
     }
 
-    /** Returns the exception if the store refused because the response would be too long, otherwise null. */
-    private static StoreException tooLong(final Throwable ex)
-    {
-        final Throwable cause = Causes.unwrap(ex);
-        return cause instanceof StoreException refused && refused.refusal() == Refusal.ANSWER_TOO_LONG ? refused : null;
-    }
-
     @Override
     public void compact(final CompactionRequest request, final StreamObserver<CompactionResponse> observer)
     {
-        Answers.send(observer, () -> access.rights().thenCompose(rights ->
-        {
-            rights.checkAdmin();
-            return store.status();
-        }).thenCompose(status ->
+        Answers.send(observer, () -> access.requireAdmin().thenCompose(admin -> store.status()).thenCompose(status ->
         {
             // Unlike etcd, the store accepts a second compaction at the same revision.
-            if (request.getRevision() <= status.oldestRevision() && status.oldestRevision() > 1)
-            {
-                throw EtcdError.COMPACTED.exception();
-            }
+            final long oldest = status.oldestRevision();
+            EtcdError.COMPACTED.throwIf(request.getRevision() <= oldest && oldest > 1);
             return store.compact(request.getRevision());
         }).thenApply(done -> CompactionResponse.newBuilder().setHeader(headers.now()).build()));
     }

@@ -18,16 +18,16 @@ import io.synod.support.Causes;
  */
 final class LeaderWatch
 {
-    static final long LOOK_NS = 200_000_000L;
+    static final long CHECK_INTERVAL_NS = 200_000_000L;
     /** How long to wait for a presumed leader before falling back to the nearest member. */
-    private static final long PATIENCE_MS = 2_000;
+    private static final long LEADER_TIMEOUT_MS = 2_000;
 
     private final Store store;
     private final ClusterView cluster;
     private final WaitingCalls calls;
     /** The latest probe. A gateway without a member can detect a leader only by getting responses. */
-    private CompletableFuture<StoreCapacity> asked = CompletableFuture.completedFuture(null);
-    private long seenNs = System.nanoTime();
+    private CompletableFuture<StoreCapacity> probe = CompletableFuture.completedFuture(null);
+    private long leaderSeenNs = System.nanoTime();
 
     LeaderWatch(final Store store, final ClusterView cluster, final WaitingCalls calls)
     {
@@ -37,25 +37,25 @@ final class LeaderWatch
     }
 
     /** Checks for a leader. Called periodically, by one thread. */
-    void look()
+    void check()
     {
         final long nowNs = System.nanoTime();
-        if (calls.isEmpty() || (cluster.node == null ? lookForAnswer() : cluster.hasLeader()))
+        if (calls.isEmpty() || (cluster.node == null ? pollProbe() : cluster.hasLeader()))
         {
-            seenNs = nowNs;
+            leaderSeenNs = nowNs;
         }
         else
         {
-            calls.endWithoutLeader(seenNs, nowNs);
+            calls.endWithoutLeader(leaderSeenNs, nowNs);
         }
     }
 
-    private boolean lookForAnswer()
+    private boolean pollProbe()
     {
-        final boolean isAnswered = asked.isDone() && !asked.isCompletedExceptionally();
-        if (asked.isDone())
+        final boolean isAnswered = probe.isDone() && !probe.isCompletedExceptionally();
+        if (probe.isDone())
         {
-            asked = store.capacity();
+            probe = store.capacity();
         }
         return isAnswered;
     }
@@ -69,25 +69,16 @@ final class LeaderWatch
     /** Returns the store's status and heap use. They may be stale if there is no leader. */
     CompletableFuture<StoreCapacity> capacity()
     {
-        return newestOr(store::capacity, this::nearestCapacity);
+        return newestOr(store::capacity,
+            () -> store.capacity(Consistency.LOCAL).orTimeout(Answers.TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
     /** Asks the leader if there is one, and the nearest member if not. */
     <T> CompletableFuture<T> newestOr(
         final Supplier<CompletableFuture<T>> newest, final Supplier<CompletableFuture<T>> nearest)
     {
-        return cluster.hasLeader() ? newest.get().orTimeout(PATIENCE_MS, TimeUnit.MILLISECONDS)
-            .exceptionallyCompose(ex -> isTimeout(ex) ? nearest.get() : CompletableFuture.failedFuture(ex)) :
-            nearest.get();
-    }
-
-    private static boolean isTimeout(final Throwable ex)
-    {
-        return Causes.unwrap(ex) instanceof TimeoutException;
-    }
-
-    private CompletableFuture<StoreCapacity> nearestCapacity()
-    {
-        return store.capacity(Consistency.LOCAL).orTimeout(Answers.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        return cluster.hasLeader() ? newest.get().orTimeout(LEADER_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .exceptionallyCompose(ex -> Causes.unwrap(ex) instanceof TimeoutException ?
+                nearest.get() : CompletableFuture.failedFuture(ex)) : nearest.get();
     }
 }

@@ -20,7 +20,6 @@ import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.store.LeaseStatus;
@@ -48,17 +47,15 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     /** Returns the service definition, including LeaseLeases, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
-        final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME);
-        bindService().getMethods().forEach(all::addMethod);
-        return all.addMethod(MissingCalls.leases(), ServerCalls.asyncUnaryCall(this::leases)).build();
+        return MissingCalls.addTo(this, MissingCalls.LEASES, this::leases);
     }
 
     private void leases(final DynamicMessage request, final StreamObserver<DynamicMessage> observer)
     {
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
-            rights.checkKnown();
-            return leases.numbers().thenCompose(ids -> access.checkListed(rights, ids).thenApply(may -> ids));
+            rights.checkAuthenticated();
+            return leases.numbers().thenCompose(ids -> access.checkListed(rights, ids).thenApply(checked -> ids));
         }).thenApply(numbers -> MissingCalls.leases(headers.now(), numbers)));
     }
 
@@ -67,11 +64,8 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     {
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
-            rights.checkKnown();
-            if (request.getTTL() > MAX_TTL)
-            {
-                throw EtcdError.LEASE_TTL_TOO_LARGE.exception();
-            }
+            rights.checkAuthenticated();
+            EtcdError.LEASE_TTL_TOO_LARGE.throwIf(request.getTTL() > MAX_TTL);
             final long ttl = Math.max(MIN_TTL, request.getTTL());
             return leases.grant(request.getID(), Duration.ofSeconds(ttl)).thenApply(
                 id -> LeaseGrantResponse.newBuilder().setHeader(headers.now()).setID(id).setTTL(ttl).build());
@@ -83,7 +77,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     {
         Answers.send(observer, () -> access.rights()
             .thenCompose(rights -> access.checkLeases(rights, List.of(request.getID())))
-            .thenCompose(may -> leases.end(request.getID()))
+            .thenCompose(checked -> leases.end(request.getID()))
             .thenApply(ended -> LeaseRevokeResponse.newBuilder().setHeader(headers.now()).build()));
     }
 
@@ -93,42 +87,27 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
     {
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
-            rights.checkKnown();
-            return leases.status(request.getID()).thenApply(lease -> checked(lease, request, rights));
-        }).handle((lease, ex) ->
+            rights.checkAuthenticated();
+            return leases.status(request.getID()).thenApply(lease -> timeToLive(lease, request.getKeys(), rights));
+        }).handle((answer, ex) ->
         {
-            final LeaseTimeToLiveResponse.Builder answer =
-                LeaseTimeToLiveResponse.newBuilder().setHeader(headers.now()).setID(request.getID());
-            if (ex == null)
+            if (ex != null && EtcdError.refusalOf(ex) != Refusal.NO_LEASE)
             {
-                return tell(lease, request, answer).build();
+                throw new CompletionException(ex);
             }
-            if (EtcdError.refusalOf(ex) == Refusal.NO_LEASE)
-            {
-                return answer.setTTL(-1).build();
-            }
-            throw new CompletionException(ex);
+            return (ex == null ? answer : LeaseTimeToLiveResponse.newBuilder().setTTL(-1))
+                .setHeader(headers.now()).setID(request.getID()).build();
         }));
     }
 
-    private static LeaseTimeToLiveResponse.Builder tell(
-        final LeaseStatus lease, final LeaseTimeToLiveRequest request, final LeaseTimeToLiveResponse.Builder answer)
+    private static LeaseTimeToLiveResponse.Builder timeToLive(
+        final LeaseStatus lease, final boolean wantsKeys, final Rights rights)
     {
-        if (request.getKeys())
-        {
-            lease.keys().forEach(key -> answer.addKeys(UnsafeByteOperations.unsafeWrap(key)));
-        }
-        return answer.setTTL(lease.left().toSeconds()).setGrantedTTL(lease.ttl().toSeconds());
-    }
-
-    private static LeaseStatus checked(
-        final LeaseStatus lease, final LeaseTimeToLiveRequest request, final Rights rights)
-    {
-        if (request.getKeys())
-        {
-            lease.keys().forEach(key -> rights.checkRead(UnsafeByteOperations.unsafeWrap(key), ByteString.EMPTY));
-        }
-        return lease;
+        final List<ByteString> keys =
+            wantsKeys ? lease.keys().stream().map(UnsafeByteOperations::unsafeWrap).toList() : List.of();
+        keys.forEach(key -> rights.checkRead(key, ByteString.EMPTY));
+        return LeaseTimeToLiveResponse.newBuilder().addAllKeys(keys)
+            .setTTL(lease.left().toSeconds()).setGrantedTTL(lease.ttl().toSeconds());
     }
 
     @Override
@@ -159,7 +138,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
             final ResponseHeader header = headers.now();
             final CompletableFuture<Duration> renewed = access.rights(caller)
                 .thenCompose(rights -> access.checkLeases(rights, List.of(request.getID())))
-                .thenCompose(may -> leases.renew(request.getID()));
+                .thenCompose(checked -> leases.renew(request.getID()));
             last = Answers.inTime(renewed).thenCombine(last, (ttl, before) ->
             {
                 answers.send(LeaseKeepAliveResponse.newBuilder().setHeader(header).setID(request.getID())

@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 
 import io.synod.Consistency;
 import io.synod.store.Change;
@@ -64,7 +66,7 @@ final class LockQueue
     };
 
     /** The leases granted for calls that supplied none and have not been answered yet. */
-    private final Set<Long> ownLeases = ConcurrentHashMap.newKeySet();
+    private final Set<Long> grantedLeases = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
     LockQueue(final Store store, final Access access)
@@ -95,27 +97,37 @@ final class LockQueue
         return Condition.of(KeyRange.of(key.toByteArray()), Property.CREATED, Relation.EQUAL, revision);
     }
 
-    /** Checks that the caller may join a queue, which involves reading all its keys and writing one. */
-    CompletableFuture<Void> checkEntrant(final ByteString name, final long lease)
+    /**
+     * Serves a lock or campaign call: adds the caller to a queue, and responds once the caller is first.
+     *
+     * @param respond builds the response from the waiter, and the revision at which it was found to be first.
+     */
+    <T> void acquire(
+        final ByteString name,
+        final long lease,
+        final ByteString value,
+        final StreamObserver<T> observer,
+        final BiFunction<Waiter, Long, CompletableFuture<T>> respond)
     {
-        return access.rights().thenCompose(rights ->
-        {
-            rights.checkRead(firstKey(name), keyLimit(name));
-            rights.checkWrite(firstKey(name), keyLimit(name));
-            return access.checkLeases(rights, Set.of(lease));
-        });
+        final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        final CompletableFuture<Waiter> entered = checkRights(firstKey(name), keyLimit(name), lease)
+            .thenCompose(checked -> enter(name, lease, value, cancelled));
+        Answers.sendWithoutTimeout(observer,
+            () -> Answers.withoutCodes(entered.thenCompose(
+                waiter -> await(waiter, cancelled).thenCompose(revision -> respond.apply(waiter, revision)))),
+            () -> onCancel(entered, cancelled), () -> onEnd(entered));
     }
 
     /**
-     * Checks that the caller may change a waiter's key. That also needs read permission, because the outcome of the
-     * condition reveals the key's state.
+     * Checks that the caller may write keys of a queue. That also needs read permission, because joining a queue reads
+     * all its keys, and the outcome of a conditional write reveals the key's state.
      */
-    private CompletableFuture<Void> checkHolder(final ByteString key, final long lease)
+    private CompletableFuture<Void> checkRights(final ByteString key, final ByteString end, final long lease)
     {
         return access.rights().thenCompose(rights ->
         {
-            rights.checkRead(key, ByteString.EMPTY);
-            rights.checkWrite(key, ByteString.EMPTY);
+            rights.checkRead(key, end);
+            rights.checkWrite(key, end);
             return access.checkLeases(rights, Set.of(lease));
         });
     }
@@ -125,19 +137,16 @@ final class LockQueue
      * another gateway that never responded. Its key is therefore rewritten, so that a late cancellation at that gateway
      * cannot delete it.
      */
-    CompletableFuture<Waiter> enter(
-        final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> givenUp)
+    private CompletableFuture<Waiter> enter(
+        final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> cancelled)
     {
         if (lease == 0)
         {
             return store.leaseTable().grant(0, TTL).thenCompose(id ->
             {
-                ownLeases.add(id);
-                if (isClosed)
-                {
-                    throw EtcdError.STOPPED.exception();
-                }
-                return enter(name, id, value, givenUp);
+                grantedLeases.add(id);
+                EtcdError.STOPPED.throwIf(isClosed);
+                return enter(name, id, value, cancelled);
             });
         }
         final ByteString key = name.concat(ByteString.copyFromUtf8("/" + Long.toString(lease, 16)));
@@ -152,28 +161,28 @@ final class LockQueue
                     return CompletableFuture.completedFuture(new Waiter(name, key, lease, now, now, now));
                 }
                 final KeyValue old = result.results().get(0).keys().get(0);
-                if (isKnown(key, old.revision()) && Arrays.equals(old.value(), value.toByteArray()))
+                if (isAnsweredHere(key, old.revision()) && Arrays.equals(old.value(), value.toByteArray()))
                 {
                     return CompletableFuture.completedFuture(new Waiter(name, key, lease, old.created(), now, 0));
                 }
-                checkWanted(givenUp);
+                checkNotCancelled(cancelled);
                 return store.commit(Txn.when(isCreatedAt(key, old.created())).then(put)).thenCompose(taken ->
                     taken.succeeded() ? CompletableFuture.completedFuture(
                         new Waiter(name, key, lease, old.created(), now, taken.revision())) :
-                        enter(name, lease, value, givenUp));
+                        enter(name, lease, value, cancelled));
             });
     }
 
-    private static void checkWanted(final CompletableFuture<Void> givenUp)
+    private static void checkNotCancelled(final CompletableFuture<Void> cancelled)
     {
-        if (givenUp.isDone())
+        if (cancelled.isDone())
         {
             throw Status.CANCELLED.withDescription("the client cancelled the call").asRuntimeException();
         }
     }
 
     /** Whether this gateway answered the call that last wrote a key. */
-    private boolean isKnown(final ByteString key, final long changed)
+    private boolean isAnsweredHere(final ByteString key, final long changed)
     {
         synchronized (answered)
         {
@@ -184,7 +193,7 @@ final class LockQueue
     /** Records that a lock or campaign call was answered, after which it can no longer be cancelled. */
     void onAnswer(final Waiter waiter)
     {
-        ownLeases.remove(waiter.lease());
+        grantedLeases.remove(waiter.lease());
         if (waiter.changed() > 0)
         {
             synchronized (answered)
@@ -195,23 +204,23 @@ final class LockQueue
     }
 
     /**
-     * Waits until all earlier waiters have left, and returns the revision at which that was observed. {@code givenUp}
+     * Waits until all earlier waiters have left, and returns the revision at which that was observed. {@code cancelled}
      * completes when the caller cancels.
      */
-    CompletableFuture<Long> await(final Waiter waiter, final CompletableFuture<Void> givenUp)
+    private CompletableFuture<Long> await(final Waiter waiter, final CompletableFuture<Void> cancelled)
     {
         return read(waiter.name()).thenCompose(queue ->
         {
-            checkWanted(givenUp);
+            checkNotCancelled(cancelled);
             final Optional<KeyValue> before = queue.keys().stream().filter(key -> key.created() < waiter.created())
                 .max(Comparator.comparingLong(KeyValue::created));
             return before.isEmpty() ? CompletableFuture.completedFuture(queue.revision()) :
-                awaitEnd(before.get(), queue.revision(), givenUp).thenCompose(gone -> await(waiter, givenUp));
+                awaitEnd(before.get(), queue.revision(), cancelled).thenCompose(gone -> await(waiter, cancelled));
         });
     }
 
     private CompletableFuture<Void> awaitEnd(
-        final KeyValue key, final long revision, final CompletableFuture<Void> givenUp)
+        final KeyValue key, final long revision, final CompletableFuture<Void> cancelled)
     {
         final CompletableFuture<Void> gone = new CompletableFuture<>();
         final Watch watch = store.watch(KeyRange.of(key.keyBytes()), revision + 1, changes ->
@@ -223,7 +232,7 @@ final class LockQueue
         });
         // If the watch fails, the queue is read again.
         watch.end().whenComplete((ended, ex) -> gone.complete(null)).exceptionally(ex -> null);
-        givenUp.thenRun(() -> gone.complete(null)).exceptionally(ex -> null);
+        cancelled.thenRun(() -> gone.complete(null)).exceptionally(ex -> null);
         return gone.whenComplete((done, ex) -> watch.close());
     }
 
@@ -235,11 +244,8 @@ final class LockQueue
     /** Like {@link #first}, after checking the caller's read permission. */
     CompletableFuture<First> checkedFirst(final ByteString name)
     {
-        return access.rights().thenCompose(rights ->
-        {
-            rights.checkRead(firstKey(name), keyLimit(name));
-            return first(name);
-        });
+        return access.rights().thenAccept(rights -> rights.checkRead(firstKey(name), keyLimit(name)))
+            .thenCompose(checked -> first(name));
     }
 
     /** Reads the current head of a queue. */
@@ -267,12 +273,12 @@ final class LockQueue
     }
 
     /** Removes the waiter of a cancelled call, unless another call has since taken over its key. */
-    void giveUp(final CompletableFuture<Waiter> entered, final CompletableFuture<Void> givenUp)
+    private void onCancel(final CompletableFuture<Waiter> entered, final CompletableFuture<Void> cancelled)
     {
-        givenUp.complete(null);
+        cancelled.complete(null);
         entered.thenCompose(waiter ->
         {
-            ownLeases.remove(waiter.lease());
+            grantedLeases.remove(waiter.lease());
             // If an earlier call wrote the key, changed() is 0. No key has that revision, so the key stays.
             final KeyRange key = KeyRange.of(waiter.key().toByteArray());
             return store.commit(Txn.when(Condition.of(key, Property.REVISION, Relation.EQUAL, waiter.changed()))
@@ -284,10 +290,10 @@ final class LockQueue
      * Revokes the lease that was granted for a call, if the call ended without a response. No client knows that lease,
      * so its key would only block other waiters.
      */
-    void onEnd(final CompletableFuture<Waiter> entered)
+    private void onEnd(final CompletableFuture<Waiter> entered)
     {
-        entered.thenCompose(waiter -> ownLeases.contains(waiter.lease()) ?
-            store.leaseTable().end(waiter.lease()).thenRun(() -> ownLeases.remove(waiter.lease())) :
+        entered.thenCompose(waiter -> grantedLeases.contains(waiter.lease()) ?
+            store.leaseTable().end(waiter.lease()).thenRun(() -> grantedLeases.remove(waiter.lease())) :
             CompletableFuture.completedFuture(null)).exceptionally(ex -> null);
     }
 
@@ -298,7 +304,7 @@ final class LockQueue
         {
             if (!result.succeeded())
             {
-                ownLeases.remove(waiter.lease());
+                grantedLeases.remove(waiter.lease());
             }
             return result.succeeded();
         });
@@ -308,15 +314,15 @@ final class LockQueue
     CompletableFuture<TxnResult> set(
         final ByteString key, final long created, final long lease, final ByteString value)
     {
-        return checkHolder(key, lease).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
-            .then(Op.put(key.toByteArray(), value.toByteArray()).withLease(lease))));
+        return checkRights(key, ByteString.EMPTY, lease).thenCompose(checked -> store.commit(
+            Txn.when(isCreatedAt(key, created)).then(Op.put(key.toByteArray(), value.toByteArray()).withLease(lease))));
     }
 
     /** Deletes a waiter's key, if it still has this create revision. */
     CompletableFuture<TxnResult> leave(final ByteString key, final long created)
     {
-        return checkHolder(key, 0).thenCompose(may -> store.commit(Txn.when(isCreatedAt(key, created))
-            .then(Op.delete(KeyRange.of(key.toByteArray())))));
+        return checkRights(key, ByteString.EMPTY, 0).thenCompose(checked -> store.commit(
+            Txn.when(isCreatedAt(key, created)).then(Op.delete(KeyRange.of(key.toByteArray())))));
     }
 
     /**
@@ -327,13 +333,13 @@ final class LockQueue
     {
         isClosed = true;
         return CompletableFuture.allOf(
-            ownLeases.stream().map(store.leaseTable()::end).toArray(CompletableFuture<?>[]::new));
+            grantedLeases.stream().map(store.leaseTable()::end).toArray(CompletableFuture<?>[]::new));
     }
 
     /** Deletes a key unconditionally, as etcd's Unlock does. */
     CompletableFuture<TxnResult> delete(final ByteString key)
     {
         return access.rights().thenAccept(rights -> rights.checkWrite(key, ByteString.EMPTY)).thenCompose(
-            may -> store.commit(Txn.of(Op.delete(KeyRange.of(key.toByteArray())))));
+            checked -> store.commit(Txn.of(Op.delete(KeyRange.of(key.toByteArray())))));
     }
 }

@@ -29,14 +29,8 @@ final class LockService extends LockGrpc.LockImplBase
     @Override
     public void lock(final LockRequest request, final StreamObserver<LockResponse> observer)
     {
-        final CompletableFuture<Void> givenUp = new CompletableFuture<>();
-        final CompletableFuture<Waiter> entered =
-            queue.checkEntrant(request.getName(), request.getLease()).thenCompose(
-                may -> queue.enter(request.getName(), request.getLease(), ByteString.EMPTY, givenUp));
-        Answers.sendWithoutTimeout(observer, () -> Answers.withoutCodes(entered.thenCompose(waiter ->
-            queue.await(waiter, givenUp).thenCompose(revision ->
-                queue.confirmHeld(waiter).thenApply(isHeld -> answer(waiter, revision, isHeld))))), () ->
-                queue.giveUp(entered, givenUp), () -> queue.onEnd(entered));
+        queue.acquire(request.getName(), request.getLease(), ByteString.EMPTY, observer,
+            (waiter, revision) -> queue.confirmHeld(waiter).thenApply(isHeld -> answer(waiter, revision, isHeld)));
     }
 
     private LockResponse answer(final Waiter waiter, final long revision, final boolean isHeld)
@@ -53,14 +47,9 @@ final class LockService extends LockGrpc.LockImplBase
     @Override
     public void unlock(final UnlockRequest request, final StreamObserver<UnlockResponse> observer)
     {
-        Answers.send(observer, () ->
-        {
-            if (request.getKey().isEmpty())
-            {
-                return Answers.withoutCodes(CompletableFuture.failedFuture(EtcdError.EMPTY_KEY.exception()));
-            }
-            return Answers.withoutCodes(queue.delete(request.getKey()).thenApply(
-                result -> UnlockResponse.newBuilder().setHeader(headers.at(result.revision())).build()));
-        });
+        Answers.send(observer, () -> Answers.withoutCodes(request.getKey().isEmpty() ?
+            CompletableFuture.failedFuture(EtcdError.EMPTY_KEY.exception()) :
+            queue.delete(request.getKey()).thenApply(
+                result -> UnlockResponse.newBuilder().setHeader(headers.at(result.revision())).build())));
     }
 }

@@ -27,17 +27,14 @@ final class LongValues
     CompletableFuture<Void> allowFor(final Message request)
     {
         final int length = request.getSerializedSize();
-        if (length > MAX_REQUEST_BYTES)
-        {
-            throw EtcdError.REQUEST_TOO_LARGE.exception();
-        }
+        EtcdError.REQUEST_TOO_LARGE.throwIf(length > MAX_REQUEST_BYTES);
         return length <= Store.MAX_VALUE_LENGTH || areAllowed ? CompletableFuture.completedFuture(null) : allow();
     }
 
     private CompletableFuture<Void> allow()
     {
         return store.capacity().thenCompose(capacity -> capacity.longestValue() > 0 ?
-            CompletableFuture.completedFuture(true) : cluster.isUpToDate().thenCompose(isSo -> isSo ?
+            CompletableFuture.completedFuture(true) : cluster.isUpToDate().thenCompose(isUpToDate -> isUpToDate ?
                 store.allowLongValues().thenApply(done -> true) : CompletableFuture.completedFuture(false)))
             .thenAccept(allowed -> areAllowed = allowed);
     }

@@ -25,7 +25,6 @@ import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.OrderedLog;
@@ -69,17 +68,15 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     /** Returns the service definition, including Downgrade, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
-        final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(MaintenanceGrpc.SERVICE_NAME);
-        bindService().getMethods().forEach(all::addMethod);
-        return all.addMethod(MissingCalls.downgrade(), ServerCalls.asyncUnaryCall((request, observer) ->
-            access.refuseAsUnsupported(observer, "a Synod cluster has no etcd version to downgrade to"))).build();
+        return MissingCalls.addTo(this, MissingCalls.DOWNGRADE, (request, observer) ->
+            access.refuseAsUnsupported(observer, "a Synod cluster has no etcd version to downgrade to"));
     }
 
     @Override
     public void status(final StatusRequest request, final StreamObserver<StatusResponse> observer)
     {
         Answers.send(observer, () ->
-            access.ifKnown(() -> leader.capacity().thenCombine(cluster.status(), this::answer)));
+            access.ifAuthenticated(() -> leader.capacity().thenCombine(cluster.status(), this::answer)));
     }
 
     private StatusResponse answer(final StoreCapacity capacity, final Optional<MemberStatus> leader)
@@ -113,19 +110,16 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     @Override
     public void hash(final HashRequest request, final StreamObserver<HashResponse> observer)
     {
-        Answers.send(observer, () -> checkAdmin().thenCompose(may -> leader.status()).thenApply(status ->
+        Answers.send(observer, () -> checkAdmin().thenCompose(checked -> leader.status()).thenApply(status ->
             HashResponse.newBuilder().setHeader(headers.at(status.revision())).setHash(hashOf(status)).build()));
     }
 
     @Override
     public void hashKV(final HashKVRequest request, final StreamObserver<HashKVResponse> observer)
     {
-        Answers.send(observer, () -> checkAdmin().thenCompose(may -> leader.status()).thenApply(status ->
+        Answers.send(observer, () -> checkAdmin().thenCompose(checked -> leader.status()).thenApply(status ->
         {
-            if (request.getRevision() > status.revision())
-            {
-                throw EtcdError.FUTURE_REVISION.exception();
-            }
+            EtcdError.FUTURE_REVISION.throwIf(request.getRevision() > status.revision());
             if (request.getRevision() > 0 && request.getRevision() < status.revision())
             {
                 throw Status.UNIMPLEMENTED.withDescription("synod: only the newest revision has a hash, which is " +
@@ -139,7 +133,8 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     @Override
     public void snapshot(final SnapshotRequest request, final StreamObserver<SnapshotResponse> observer)
     {
-        SnapshotCall.answer(log, cluster, access, checkAdmin(), (ServerCallStreamObserver<SnapshotResponse>)observer);
+        new SnapshotCall(log, cluster, access, checkAdmin(), (ServerCallStreamObserver<SnapshotResponse>)observer)
+            .start();
     }
 
     private CompletableFuture<Void> checkAdmin()
@@ -150,7 +145,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     @Override
     public void moveLeader(final MoveLeaderRequest request, final StreamObserver<MoveLeaderResponse> observer)
     {
-        Answers.send(observer, () -> checkAdmin().thenCompose(may -> cluster.moveLeader(request.getTargetID()))
+        Answers.send(observer, () -> checkAdmin().thenCompose(checked -> cluster.moveLeader(request.getTargetID()))
             .thenApply(done -> MoveLeaderResponse.newBuilder().setHeader(headers.now()).build()));
     }
 
@@ -165,14 +160,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
             return;
         }
         final boolean isRead = request.getAction() == AlarmRequest.AlarmAction.GET;
-        Answers.send(observer, () -> access.rights().thenAccept(isRead ? Rights::checkKnown : Rights::checkAdmin)
-            .thenCompose(may -> store.capacity()).thenApply(capacity -> AlarmResponse.newBuilder()
-                .addAllAlarms(isAbout(request, AlarmType.NOSPACE) ? alarms(capacity) : List.of()).build()));
-    }
-
-    private static boolean isAbout(final AlarmRequest request, final AlarmType type)
-    {
-        return request.getAlarm() == AlarmType.NONE || request.getAlarm() == type;
+        final boolean wantsNoSpace = request.getAlarm() == AlarmType.NONE || request.getAlarm() == AlarmType.NOSPACE;
+        Answers.send(observer, () -> access.rights()
+            .thenAccept(isRead ? Rights::checkAuthenticated : Rights::checkAdmin)
+            .thenCompose(checked -> store.capacity()).thenApply(capacity -> AlarmResponse.newBuilder()
+                .addAllAlarms(wantsNoSpace ? alarms(capacity) : List.of()).build()));
     }
 
     private List<AlarmMember> alarms(final StoreCapacity capacity)
@@ -185,6 +177,6 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     @Override
     public void defragment(final DefragmentRequest request, final StreamObserver<DefragmentResponse> observer)
     {
-        Answers.send(observer, () -> checkAdmin().thenApply(may -> DefragmentResponse.getDefaultInstance()));
+        Answers.send(observer, () -> checkAdmin().thenApply(checked -> DefragmentResponse.getDefaultInstance()));
     }
 }

@@ -18,7 +18,7 @@ import io.synod.store.StoreStatus;
 final class Metrics
 {
     /** How long to wait for the store's metrics. This is shorter than Prometheus's scrape timeout. */
-    private static final long PATIENCE_SECONDS = 3;
+    private static final long TIMEOUT_SECONDS = 3;
 
     private final LeaderWatch leader;
     /** Null if there is no member in this process. */
@@ -44,7 +44,7 @@ final class Metrics
     /** Renders the page. The store's metrics are omitted if it does not respond in time, as without a leader. */
     CompletableFuture<String> text()
     {
-        return leader.capacity().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        return leader.capacity().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .handle((capacity, ex) -> text(Optional.ofNullable(capacity)));
     }
 

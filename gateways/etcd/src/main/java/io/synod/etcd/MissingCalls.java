@@ -11,20 +11,25 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
-import io.etcd.jetcd.api.AuthGrpc;
-import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
+import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ServerCalls;
 
-/** The calls {@code LeaseLeases}, {@code AuthStatus} and {@code Downgrade}, which the generated classes lack. */
+/**
+ * Defines the calls {@code LeaseLeases}, {@code AuthStatus} and {@code Downgrade}, which jetcd's generated gRPC classes
+ * lack.
+ */
 final class MissingCalls
 {
-    private static final String LEASES = "LeaseLeases";
+    static final String LEASES = "LeaseLeases";
+    static final String STATUS = "AuthStatus";
+    /** The messages of this call have no fields here, because it is always refused. */
+    static final String DOWNGRADE = "Downgrade";
+
     private static final String LEASE = "LeaseStatus";
-    private static final String STATUS = "AuthStatus";
-    private static final String DOWNGRADE = "Downgrade";
     private static final String REQUEST = "Request";
     private static final String ANSWER = "Response";
     private static final FileDescriptor FILE = file();
@@ -71,20 +76,17 @@ final class MissingCalls
         return FieldDescriptorProto.newBuilder().setName(name).setNumber(number).setType(type);
     }
 
-    static MethodDescriptor<DynamicMessage, DynamicMessage> leases()
+    /** Returns the definition of a generated service, with one of the missing calls added to it. */
+    static ServerServiceDefinition addTo(
+        final BindableService service,
+        final String name,
+        final ServerCalls.UnaryMethod<DynamicMessage, DynamicMessage> handler)
     {
-        return method(LeaseGrpc.SERVICE_NAME, LEASES);
-    }
-
-    static MethodDescriptor<DynamicMessage, DynamicMessage> authStatus()
-    {
-        return method(AuthGrpc.SERVICE_NAME, STATUS);
-    }
-
-    /** The Downgrade method. Its messages have no fields here, because the call is always refused. */
-    static MethodDescriptor<DynamicMessage, DynamicMessage> downgrade()
-    {
-        return method(MaintenanceGrpc.SERVICE_NAME, DOWNGRADE);
+        final ServerServiceDefinition generated = service.bindService();
+        final String serviceName = generated.getServiceDescriptor().getName();
+        final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(serviceName);
+        generated.getMethods().forEach(all::addMethod);
+        return all.addMethod(method(serviceName, name), ServerCalls.asyncUnaryCall(handler)).build();
     }
 
     private static MethodDescriptor<DynamicMessage, DynamicMessage> method(final String service, final String name)

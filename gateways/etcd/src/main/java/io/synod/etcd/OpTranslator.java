@@ -57,28 +57,31 @@ final class OpTranslator
             .then(of(request.getSuccessList())).otherwise(of(request.getFailureList()));
     }
 
-    /** Returns one operation per request, plus a count after each read whose limit the store applies. */
+    /**
+     * Returns one operation per request. A read whose limit the store applies is followed by a second operation, which
+     * counts all keys of the range.
+     */
     private static Op[] of(final List<RequestOp> requests)
     {
-        final List<Op> steps = new ArrayList<>();
+        final List<Op> ops = new ArrayList<>();
         for (final RequestOp request : requests)
         {
             switch (request.getRequestCase())
             {
                 case REQUEST_RANGE ->
                 {
-                    steps.add(Ranges.read(request.getRequestRange()));
-                    if (Ranges.isCut(request.getRequestRange()))
+                    ops.add(Ranges.read(request.getRequestRange()));
+                    if (Ranges.isLimitedByStore(request.getRequestRange()))
                     {
-                        steps.add(Ranges.count(request.getRequestRange()));
+                        ops.add(Ranges.count(request.getRequestRange()));
                     }
                 }
-                case REQUEST_PUT -> steps.add(of(request.getRequestPut()));
-                case REQUEST_DELETE_RANGE -> steps.add(of(request.getRequestDeleteRange()));
-                default -> steps.add(of(request.getRequestTxn()));
+                case REQUEST_PUT -> ops.add(of(request.getRequestPut()));
+                case REQUEST_DELETE_RANGE -> ops.add(of(request.getRequestDeleteRange()));
+                default -> ops.add(of(request.getRequestTxn()));
             }
         }
-        return steps.toArray(Op[]::new);
+        return ops.toArray(Op[]::new);
     }
 
     private static Condition of(final Compare compare)

@@ -31,7 +31,7 @@ import io.synod.support.Daemon;
  * attempts cannot delay other calls.
  * <p>
  * Hashes are bcrypt, as in etcd, so that users can be imported and exported. Passwords that are too long for bcrypt,
- * and those set under 0.0.3, are stored as a salt followed by a PBKDF2 hash.
+ * and those set under Synod 0.0.3, are stored as a salt followed by a PBKDF2 hash.
  */
 final class Passwords
 {
@@ -46,13 +46,13 @@ final class Passwords
     private static final int HASH_LENGTH = 32;
     private static final int MAX_WAITING = 64;
     /** The limit on pending attempts per address, so that one address cannot fill the queue. */
-    private static final int MAX_OF_ONE = 16;
+    private static final int MAX_PER_ADDRESS = 16;
 
     private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
     private final int cost;
     private final Executor thread;
 
-    /** {@code cost} is bcrypt's cost factor: each increment doubles the time. */
+    /** Creates a hasher. {@code cost} is bcrypt's cost factor: each increment doubles the time. */
     Passwords(final int cost, final Executor thread)
     {
         this.cost = cost;
@@ -68,7 +68,7 @@ final class Passwords
         return executor;
     }
 
-    private <T> CompletableFuture<T> later(final Supplier<T> work)
+    private <T> CompletableFuture<T> runAsync(final Supplier<T> work)
     {
         try
         {
@@ -87,7 +87,7 @@ final class Passwords
 
     CompletableFuture<ByteString> hash(final String password)
     {
-        return later(() ->
+        return runAsync(() ->
         {
             final byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
             if (bytes.length <= MAX_BCRYPT_BYTES)
@@ -123,9 +123,9 @@ final class Passwords
     /** Verifies a password. {@code from} is the client's address, whose pending attempts are limited. */
     CompletableFuture<Boolean> verify(final String from, final String password, final ByteString hashed)
     {
-        final boolean isTooMany = waiting.merge(from, 1, Integer::sum) > MAX_OF_ONE;
-        final CompletableFuture<Boolean> found = isTooMany ? refused() : later(() -> isRight(password, hashed));
-        return found.whenComplete((isRight, ex) ->
+        final boolean isTooMany = waiting.merge(from, 1, Integer::sum) > MAX_PER_ADDRESS;
+        final CompletableFuture<Boolean> found = isTooMany ? refused() : runAsync(() -> matches(password, hashed));
+        return found.whenComplete((matches, ex) ->
             waiting.computeIfPresent(from, (address, count) -> count == 1 ? null : count - 1));
     }
 
@@ -134,7 +134,7 @@ final class Passwords
         return hashed.size() == SALT_LENGTH + HASH_LENGTH;
     }
 
-    private static boolean isRight(final String password, final ByteString hashed)
+    private static boolean matches(final String password, final ByteString hashed)
     {
         if (!isPbkdf2(hashed))
         {

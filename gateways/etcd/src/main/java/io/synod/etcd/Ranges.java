@@ -8,11 +8,13 @@ import java.util.stream.Stream;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeRequest.SortOrder;
 import io.etcd.jetcd.api.RangeRequest.SortTarget;
 import io.etcd.jetcd.api.RangeResponse;
 
+import io.synod.store.Change;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
@@ -36,7 +38,7 @@ final class Ranges
     }
 
     /** Whether the store can apply the request's limit. Sorting and filtering need all keys first. */
-    static boolean isCut(final RangeRequest request)
+    static boolean isLimitedByStore(final RangeRequest request)
     {
         return request.getLimit() > 0 && request.getLimit() <= Integer.MAX_VALUE && !request.getCountOnly() &&
             !isSorted(request) && !isFiltered(request);
@@ -63,7 +65,7 @@ final class Ranges
         }
         final Read read = request.getKeysOnly() && request.getSortTarget() != SortTarget.VALUE ?
             all.withoutValues() : all;
-        return isCut(request) ? read.first((int)request.getLimit()) : read;
+        return isLimitedByStore(request) ? read.first((int)request.getLimit()) : read;
     }
 
     /** Returns a read that counts all keys of a range, for when only some were fetched. */
@@ -76,7 +78,7 @@ final class Ranges
     /**
      * Builds a response without a header.
      *
-     * @param found   all keys of the range, or the first ones if the request {@link #isCut}.
+     * @param found   all keys of the range, or the first ones if the request {@link #isLimitedByStore}.
      * @param hasMore whether {@code found} is incomplete.
      * @param count   the number of keys in the whole range.
      */
@@ -101,12 +103,12 @@ final class Ranges
             keys = keys.sorted(request.getSortOrder() == SortOrder.DESCEND ? order.reversed() : order);
         }
         final List<KeyValue> all = isFiltered(request) || isSorted(request) ? keys.toList() : found;
-        final boolean isTooMuch = request.getLimit() > 0 && all.size() > request.getLimit();
-        for (final KeyValue key : isTooMuch ? all.subList(0, (int)request.getLimit()) : all)
+        final boolean exceedsLimit = request.getLimit() > 0 && all.size() > request.getLimit();
+        for (final KeyValue key : exceedsLimit ? all.subList(0, (int)request.getLimit()) : all)
         {
             answer.addKvs(message(key, !request.getKeysOnly()));
         }
-        return answer.setMore(hasMore || isTooMuch);
+        return answer.setMore(hasMore || exceedsLimit);
     }
 
     private static boolean isWithin(final long revision, final long min, final long max)
@@ -124,6 +126,19 @@ final class Ranges
             case VALUE -> (one, other) -> Arrays.compareUnsigned(one.value(), other.value());
             default -> (one, other) -> Arrays.compareUnsigned(one.keyBytes(), other.keyBytes());
         };
+    }
+
+    /** Builds the event for a change, without the key's previous state. */
+    static Event.Builder event(final Change change)
+    {
+        final Event.Builder event = Event.newBuilder();
+        if (change.isDeleted())
+        {
+            event.setType(Event.EventType.DELETE).getKvBuilder()
+                .setKey(UnsafeByteOperations.unsafeWrap(change.keyBytes())).setModRevision(change.revision());
+        }
+        change.now().ifPresent(now -> event.setKv(message(now)));
+        return event;
     }
 
     static io.etcd.jetcd.api.KeyValue message(final KeyValue key)

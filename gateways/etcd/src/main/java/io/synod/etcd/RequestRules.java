@@ -16,7 +16,10 @@ import io.etcd.jetcd.api.TxnRequest;
 /** The validation that etcd applies to a request before it accesses any key. */
 final class RequestRules
 {
-    /** The maximum length of the longest of a transaction's three lists. Nested transactions get what is left of it. */
+    /**
+     * The maximum number of a transaction's comparisons, and of the operations in each branch. The limit of a nested
+     * transaction is reduced by the longest of these three lists.
+     */
     private static final int MAX_OPS = 128;
 
     /** Keys that a request deletes. */
@@ -33,10 +36,7 @@ final class RequestRules
     {
         void put(final ByteString key)
         {
-            if (!put.add(key) || deleted.stream().anyMatch(span -> span.has(key)))
-            {
-                throw EtcdError.DUPLICATE_KEY.exception();
-            }
+            EtcdError.DUPLICATE_KEY.throwIf(!put.add(key) || deleted.stream().anyMatch(span -> span.has(key)));
         }
     }
 
@@ -46,23 +46,14 @@ final class RequestRules
 
     static void checkKey(final ByteString key)
     {
-        if (key.isEmpty())
-        {
-            throw EtcdError.EMPTY_KEY.exception();
-        }
+        EtcdError.EMPTY_KEY.throwIf(key.isEmpty());
     }
 
     static void check(final PutRequest request)
     {
         checkKey(request.getKey());
-        if (request.getIgnoreValue() && !request.getValue().isEmpty())
-        {
-            throw EtcdError.VALUE_PROVIDED.exception();
-        }
-        if (request.getIgnoreLease() && request.getLease() != 0)
-        {
-            throw EtcdError.LEASE_PROVIDED.exception();
-        }
+        EtcdError.VALUE_PROVIDED.throwIf(request.getIgnoreValue() && !request.getValue().isEmpty());
+        EtcdError.LEASE_PROVIDED.throwIf(request.getIgnoreLease() && request.getLease() != 0);
     }
 
     static void check(final TxnRequest request)
@@ -76,10 +67,7 @@ final class RequestRules
     {
         final int ops = Math.max(request.getCompareCount(),
             Math.max(request.getSuccessCount(), request.getFailureCount()));
-        if (ops > maxOps)
-        {
-            throw EtcdError.TOO_MANY_OPS.exception();
-        }
+        EtcdError.TOO_MANY_OPS.throwIf(ops > maxOps);
         for (final Compare compare : request.getCompareList())
         {
             checkKey(compare.getKey());

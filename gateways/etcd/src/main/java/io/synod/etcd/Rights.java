@@ -36,17 +36,14 @@ final class Rights
     }
 
     /** Requires only that the caller is authenticated. */
-    void checkKnown()
+    void checkAuthenticated()
     {
-        if (!isRoot && name.isEmpty())
-        {
-            throw EtcdError.USER_EMPTY.exception();
-        }
+        EtcdError.USER_EMPTY.throwIf(!isRoot && name.isEmpty());
     }
 
     void checkAdmin()
     {
-        checkKnown();
+        checkAuthenticated();
         if (!isRoot)
         {
             throw (users.find(name) == null ? EtcdError.USER_NOT_FOUND : EtcdError.PERMISSION_DENIED).exception();
@@ -108,7 +105,7 @@ final class Rights
     /** Checks both branches, whichever will run. */
     void check(final TxnRequest request)
     {
-        checkKnown();
+        checkAuthenticated();
         request.getCompareList().forEach(compare -> checkRead(compare.getKey(), compare.getRangeEnd()));
         request.getSuccessList().forEach(this::check);
         request.getFailureList().forEach(this::check);
@@ -143,14 +140,14 @@ final class Rights
         {
             return;
         }
-        checkKnown();
+        checkAuthenticated();
         final ByteString limit = limitOf(key, end);
         ByteString covered = key;
         for (final Permission permission : permissions)
         {
-            final boolean isMeant = permission.getPermType() == type ||
+            final boolean appliesToType = permission.getPermType() == type ||
                 permission.getPermType() == Permission.Type.READWRITE;
-            if (isMeant && Ranges.ORDER.compare(permission.getKey(), covered) <= 0)
+            if (appliesToType && Ranges.ORDER.compare(permission.getKey(), covered) <= 0)
             {
                 final ByteString next = limitOf(permission.getKey(), permission.getRangeEnd());
                 if (next == null || limit != null && Ranges.ORDER.compare(next, limit) >= 0)

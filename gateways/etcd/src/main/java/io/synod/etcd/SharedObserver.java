@@ -16,7 +16,7 @@ final class SharedObserver<T>
         this.observer = (ServerCallStreamObserver<T>)observer;
         this.onCancel = onCancel;
         this.observer.setOnCancelHandler(this::onCancel);
-        // The gateway may have ended the call.
+        // The close handler covers calls that the gateway has terminated (see WaitingCalls).
         this.observer.setOnCloseHandler(this::onCancel);
     }
 

@@ -25,16 +25,10 @@ record SnapshotCall(
     ServerCallStreamObserver<SnapshotResponse> observer)
 {
     /** Starts the thread, which sends the snapshot once the permission check {@code allowed} succeeds. */
-    static void answer(
-        final OrderedLog log,
-        final ClusterView cluster,
-        final Access access,
-        final CompletableFuture<Void> allowed,
-        final ServerCallStreamObserver<SnapshotResponse> observer)
+    void start()
     {
-        final SnapshotCall call = new SnapshotCall(log, cluster, access, allowed, observer);
-        final Thread thread = new Daemon("synod-etcd-snapshot").newThread(call::run);
-        observer.setOnReadyHandler(call::onReady);
+        final Thread thread = new Daemon("synod-etcd-snapshot").newThread(this::run);
+        observer.setOnReadyHandler(this::onReady);
         // Interrupt the thread when the call ends, including when the gateway closes.
         observer.setOnCancelHandler(thread::interrupt);
         observer.setOnCloseHandler(thread::interrupt);

@@ -14,9 +14,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.Event.EventType;
 import io.etcd.jetcd.api.KeyValue;
 
 import io.synod.Consistency;
@@ -44,8 +42,8 @@ import io.synod.support.Causes;
 record StoreCopy(Store store, Access access)
 {
     /**
-     * The maximum number of attempts. If compaction overtakes the watch, the copy is retried with a quarter as much
-     * history.
+     * The maximum number of attempts. If compaction deletes history that the watch has not delivered yet, the copy is
+     * retried with a quarter as much history.
      */
     private static final int MAX_TRIES = 8;
     private static final int LEASES_AT_ONCE = 32;
@@ -102,15 +100,7 @@ record StoreCopy(Store store, Access access)
             for (final Change change : changes)
             {
                 final KeyValue before = before(change);
-                final Event.Builder event = Event.newBuilder()
-                    .setPrevKv(KeyValue.newBuilder().setLease(before.getLease()));
-                if (change.isDeleted())
-                {
-                    event.setType(EventType.DELETE).setKv(KeyValue.newBuilder()
-                        .setKey(ByteString.copyFrom(change.keyBytes())).setModRevision(change.revision()));
-                }
-                change.now().ifPresent(now -> event.setKv(Ranges.message(now)));
-                file.add(event.build());
+                file.add(Ranges.event(change).setPrevKv(KeyValue.newBuilder().setLease(before.getLease())).build());
                 if (before.getModRevision() > 0 && before.getModRevision() <= oldest)
                 {
                     file.add(Event.newBuilder().setKv(before).build());
@@ -155,13 +145,10 @@ record StoreCopy(Store store, Access access)
                     file.add(Event.newBuilder().setKv(Ranges.message(key)).build());
                 }
             }
-            rest = page.hasMore() ? behind(page.keys().get(page.keys().size() - 1).keyBytes()) : null;
+            final byte[] last = page.hasMore() ? page.keys().get(page.keys().size() - 1).keyBytes() : null;
+            // Appending a zero byte gives the smallest key after the last one.
+            rest = last == null ? null : KeyRange.between(Arrays.copyOf(last, last.length + 1), null);
         }
-    }
-
-    private static KeyRange behind(final byte[] key)
-    {
-        return KeyRange.between(Arrays.copyOf(key, key.length + 1), null);
     }
 
     /** Returns each lease's TTL in seconds, by lease id. */
@@ -169,28 +156,28 @@ record StoreCopy(Store store, Access access)
     {
         final Map<Long, Long> found = new HashMap<>();
         final LeaseTable table = store.leaseTable();
-        final Deque<CompletableFuture<LeaseStatus>> asked = new ArrayDeque<>();
+        final Deque<CompletableFuture<LeaseStatus>> lookup = new ArrayDeque<>();
         for (final long id : await(table.numbers()))
         {
-            if (asked.size() == LEASES_AT_ONCE)
+            if (lookup.size() == LEASES_AT_ONCE)
             {
-                add(asked.remove(), found);
+                add(lookup.remove(), found);
             }
-            asked.add(table.status(id));
+            lookup.add(table.status(id));
         }
-        while (!asked.isEmpty())
+        while (!lookup.isEmpty())
         {
-            add(asked.remove(), found);
+            add(lookup.remove(), found);
         }
         return found;
     }
 
-    private static void add(final CompletableFuture<LeaseStatus> asked, final Map<Long, Long> found)
+    private static void add(final CompletableFuture<LeaseStatus> lookup, final Map<Long, Long> found)
         throws IOException, InterruptedException
     {
         try
         {
-            final LeaseStatus lease = await(asked);
+            final LeaseStatus lease = await(lookup);
             found.put(lease.id(), Math.max(1, lease.ttl().toSeconds()));
         }
         catch (final StoreException ex)

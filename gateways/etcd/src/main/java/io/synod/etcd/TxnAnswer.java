@@ -37,48 +37,42 @@ final class TxnAnswer
     static TxnResponse of(final TxnRequest request, final TxnResult result, final ResponseHeader header)
     {
         return new TxnAnswer(before(request, result), result.revision())
-            .answer(chosen(request, result), result.results().iterator(), result.succeeded()).setHeader(header).build();
+            .answer(request, result.succeeded(), result.results()).setHeader(header).build();
     }
 
-    private static List<RequestOp> chosen(final TxnRequest request, final TxnResult result)
+    static List<RequestOp> branch(final TxnRequest request, final boolean succeeded)
     {
-        return result.succeeded() ? request.getSuccessList() : request.getFailureList();
+        return succeeded ? request.getSuccessList() : request.getFailureList();
     }
 
     /** The revision of the store before a transaction. */
     static long before(final TxnRequest request, final TxnResult result)
     {
-        return isChange(chosen(request, result), result.results().iterator()) ? result.revision() - 1 :
-            result.revision();
+        return isChange(request, result.succeeded(), result.results()) ? result.revision() - 1 : result.revision();
     }
 
-    private static boolean isChange(final List<RequestOp> requests, final Iterator<OpResult> results)
+    private static boolean isChange(final TxnRequest txn, final boolean succeeded, final List<OpResult> all)
     {
+        final Iterator<OpResult> results = all.iterator();
         boolean isChange = false;
-        for (final RequestOp request : requests)
+        for (final RequestOp request : branch(txn, succeeded))
         {
             final OpResult result = results.next();
-            if (request.hasRequestRange() && Ranges.isCut(request.getRequestRange()))
+            if (request.hasRequestRange() && Ranges.isLimitedByStore(request.getRequestRange()))
             {
                 results.next();
             }
             isChange |= request.hasRequestPut() || request.hasRequestDeleteRange() && result.count() > 0 ||
-                request.hasRequestTxn() &&
-                    isChange(partOf(request.getRequestTxn(), result), result.results().iterator());
+                request.hasRequestTxn() && isChange(request.getRequestTxn(), result.succeeded(), result.results());
         }
         return isChange;
     }
 
-    private static List<RequestOp> partOf(final TxnRequest request, final OpResult result)
+    private TxnResponse.Builder answer(final TxnRequest txn, final boolean succeeded, final List<OpResult> all)
     {
-        return result.succeeded() ? request.getSuccessList() : request.getFailureList();
-    }
-
-    private TxnResponse.Builder answer(
-        final List<RequestOp> requests, final Iterator<OpResult> results, final boolean succeeded)
-    {
+        final Iterator<OpResult> results = all.iterator();
         final TxnResponse.Builder answer = TxnResponse.newBuilder().setSucceeded(succeeded);
-        for (final RequestOp request : requests)
+        for (final RequestOp request : branch(txn, succeeded))
         {
             final OpResult result = results.next();
             final ResponseOp.Builder response = ResponseOp.newBuilder();
@@ -100,8 +94,7 @@ final class TxnAnswer
                     response.setResponseDeleteRange(
                         delete(request.getRequestDeleteRange(), result).setHeader(header()));
                 }
-                default -> response.setResponseTxn(answer(partOf(request.getRequestTxn(), result),
-                    result.results().iterator(), result.succeeded())
+                default -> response.setResponseTxn(answer(request.getRequestTxn(), result.succeeded(), result.results())
                     .setHeader(ResponseHeader.getDefaultInstance()));
             }
             answer.addResponses(response);
@@ -117,7 +110,7 @@ final class TxnAnswer
     private static RangeResponse.Builder range(
         final RangeRequest request, final OpResult found, final Iterator<OpResult> results)
     {
-        final long count = Ranges.isCut(request) ? results.next().count() : found.count();
+        final long count = Ranges.isLimitedByStore(request) ? results.next().count() : found.count();
         return Ranges.answer(request, found.keys(), found.hasMore(), count);
     }
 

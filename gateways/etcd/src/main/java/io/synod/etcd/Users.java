@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.google.protobuf.ByteString;
@@ -25,7 +24,7 @@ import io.synod.etcd.snapshot.EtcdUsers;
 
 /**
  * A cluster's users and roles, with etcd's rules for changing them. Immutable: each change returns the next version.
- * The store holds them in the form of {@link #toBytes}.
+ * The store contains them as serialized by {@link #toBytes}.
  */
 final class Users
 {
@@ -179,34 +178,24 @@ final class Users
         return List.copyOf(roles.keySet());
     }
 
-    /** Null if there is none. */
+    /** Returns a user, or null if there is none. */
     User find(final String name)
     {
         return users.get(name);
     }
 
+    /** Returns a user, or throws etcd's error if there is none. */
     User user(final String name)
     {
-        return found(users.get(name), EtcdError.USER_NOT_FOUND);
+        EtcdError.USER_NOT_FOUND.throwIf(!users.containsKey(name));
+        return users.get(name);
     }
 
+    /** Returns a role, or throws etcd's error if there is none. */
     Role role(final String name)
     {
-        return found(roles.get(name), EtcdError.ROLE_NOT_FOUND);
-    }
-
-    private static <T> T found(final T value, final EtcdError otherwise)
-    {
-        check(value != null, otherwise);
-        return value;
-    }
-
-    private static void check(final boolean isRight, final EtcdError otherwise)
-    {
-        if (!isRight)
-        {
-            throw otherwise.exception();
-        }
+        EtcdError.ROLE_NOT_FOUND.throwIf(!roles.containsKey(name));
+        return roles.get(name);
     }
 
     /** Returns the permissions of all of a user's roles, sorted by key. */
@@ -245,8 +234,8 @@ final class Users
         {
             return this;
         }
-        check(users.containsKey(ROOT), EtcdError.NO_ROOT_USER);
-        check(users.get(ROOT).getRolesList().contains(ROOT), EtcdError.NO_ROOT_ROLE);
+        EtcdError.NO_ROOT_USER.throwIf(!users.containsKey(ROOT));
+        EtcdError.NO_ROOT_ROLE.throwIf(!users.get(ROOT).getRolesList().contains(ROOT));
         final byte[] next = new byte[EPOCH_LENGTH];
         new SecureRandom().nextBytes(next);
         return new Users(version + 1, true, revision, ByteString.copyFrom(next), users, roles, List.of());
@@ -260,14 +249,14 @@ final class Users
     /** Adds a user. An empty hash means that the user has no password. */
     Users add(final String name, final ByteString password)
     {
-        check(!name.isEmpty(), EtcdError.USER_EMPTY);
-        check(!users.containsKey(name), EtcdError.USER_EXISTS);
+        EtcdError.USER_EMPTY.throwIf(name.isEmpty());
+        EtcdError.USER_EXISTS.throwIf(users.containsKey(name));
         return with(User.newBuilder().setName(ByteString.copyFromUtf8(name)).setPassword(password).build());
     }
 
     Users remove(final String name)
     {
-        check(!isEnabled || !ROOT.equals(name), EtcdError.INVALID_AUTH_MANAGEMENT);
+        EtcdError.INVALID_AUTH_MANAGEMENT.throwIf(isEnabled && ROOT.equals(name));
         user(name);
         final NavigableMap<String, User> next = new TreeMap<>(users);
         next.remove(name);
@@ -284,47 +273,39 @@ final class Users
     Users grant(final String name, final String role)
     {
         final User user = user(name);
-        check(ROOT.equals(role) || roles.containsKey(role), EtcdError.ROLE_NOT_FOUND);
-        return user.getRolesList().contains(role) ? this : with(withRoles(user, all ->
-        {
-            all.add(role);
-            all.sort(Comparator.naturalOrder());
-            return all;
-        }));
+        EtcdError.ROLE_NOT_FOUND.throwIf(!ROOT.equals(role) && !roles.containsKey(role));
+        return user.getRolesList().contains(role) ? this :
+            with(withRoles(user, Stream.concat(user.getRolesList().stream(), Stream.of(role)).sorted()));
     }
 
     Users revoke(final String name, final String role)
     {
-        check(!isEnabled || !ROOT.equals(name) || !ROOT.equals(role), EtcdError.INVALID_AUTH_MANAGEMENT);
+        EtcdError.INVALID_AUTH_MANAGEMENT.throwIf(isEnabled && ROOT.equals(name) && ROOT.equals(role));
         final User user = user(name);
-        check(user.getRolesList().contains(role), EtcdError.ROLE_NOT_GRANTED);
+        EtcdError.ROLE_NOT_GRANTED.throwIf(!user.getRolesList().contains(role));
         return with(without(user, role));
     }
 
     private static User without(final User user, final String role)
     {
-        return withRoles(user, all ->
-        {
-            all.remove(role);
-            return all;
-        });
+        return withRoles(user, user.getRolesList().stream().filter(other -> !other.equals(role)));
     }
 
-    private static User withRoles(final User user, final UnaryOperator<List<String>> change)
+    private static User withRoles(final User user, final Stream<String> roles)
     {
-        return user.toBuilder().clearRoles().addAllRoles(change.apply(new ArrayList<>(user.getRolesList()))).build();
+        return user.toBuilder().clearRoles().addAllRoles(roles.toList()).build();
     }
 
     Users addRole(final String name)
     {
-        check(!name.isEmpty(), EtcdError.ROLE_EMPTY);
-        check(!roles.containsKey(name), EtcdError.ROLE_EXISTS);
+        EtcdError.ROLE_EMPTY.throwIf(name.isEmpty());
+        EtcdError.ROLE_EXISTS.throwIf(roles.containsKey(name));
         return with(Role.newBuilder().setName(ByteString.copyFromUtf8(name)).build());
     }
 
     Users removeRole(final String name)
     {
-        check(!isEnabled || !ROOT.equals(name), EtcdError.INVALID_AUTH_MANAGEMENT);
+        EtcdError.INVALID_AUTH_MANAGEMENT.throwIf(isEnabled && ROOT.equals(name));
         role(name);
         final NavigableMap<String, Role> nextRoles = new TreeMap<>(roles);
         nextRoles.remove(name);
@@ -337,10 +318,11 @@ final class Users
     Users grant(final String name, final Permission permission)
     {
         final ByteString end = permission.getRangeEnd();
-        check(!permission.getKey().isEmpty() && (end.isEmpty() || end.equals(Ranges.ZERO) ||
-            Ranges.ORDER.compare(permission.getKey(), end) < 0), EtcdError.INVALID_AUTH_MANAGEMENT);
+        final boolean isValidEnd =
+            end.isEmpty() || end.equals(Ranges.ZERO) || Ranges.ORDER.compare(permission.getKey(), end) < 0;
+        EtcdError.INVALID_AUTH_MANAGEMENT.throwIf(permission.getKey().isEmpty() || !isValidEnd);
         final List<Permission> next = new ArrayList<>(role(name).getKeyPermissionList());
-        next.removeIf(old -> isAbout(old, permission.getKey(), end));
+        next.removeIf(old -> hasRange(old, permission.getKey(), end));
         next.add(permission);
         next.sort(Comparator.comparing(Permission::getKey, Ranges.ORDER));
         return with(role(name).toBuilder().clearKeyPermission().addAllKeyPermission(next).build());
@@ -349,11 +331,12 @@ final class Users
     Users revoke(final String name, final ByteString key, final ByteString end)
     {
         final List<Permission> next = new ArrayList<>(role(name).getKeyPermissionList());
-        check(next.removeIf(old -> isAbout(old, key, end)), EtcdError.PERMISSION_NOT_GRANTED);
+        final boolean wasGranted = next.removeIf(old -> hasRange(old, key, end));
+        EtcdError.PERMISSION_NOT_GRANTED.throwIf(!wasGranted);
         return with(role(name).toBuilder().clearKeyPermission().addAllKeyPermission(next).build());
     }
 
-    private static boolean isAbout(final Permission permission, final ByteString key, final ByteString end)
+    private static boolean hasRange(final Permission permission, final ByteString key, final ByteString end)
     {
         return permission.getKey().equals(key) && permission.getRangeEnd().equals(end);
     }

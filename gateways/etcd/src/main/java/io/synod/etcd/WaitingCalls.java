@@ -20,16 +20,17 @@ import io.grpc.Status;
 /**
  * Tracks long-running calls: streams, locks and campaigns. When the gateway closes, or has had no leader for some time,
  * this class fails them with an error that makes clients retry at another gateway. gRPC would cancel them instead,
- * which clients treat as final. A waiter stays in its queue, and finds its position again with the same lease.
+ * which clients treat as final. A client that waits for a lock or an election keeps its place in the queue, if it
+ * retries with the same lease.
  */
 final class WaitingCalls implements ServerInterceptor, AutoCloseable
 {
-    private static final Set<String> LINES = Set.of(
+    private static final Set<String> QUEUED_METHODS = Set.of(
         LockGrpc.getLockMethod().getFullMethodName(), ElectionGrpc.getCampaignMethod().getFullMethodName());
 
     /** How long a call that requires a leader waits without one. This is longer than a failover takes. */
-    private static final long SHORT_PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(Answers.TIMEOUT_SECONDS);
+    private static final long REQUIRE_LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(Answers.TIMEOUT_SECONDS);
 
     private final Set<WaitingCall<?, ?>> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
@@ -39,13 +40,14 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
         final ServerCall<Q, A> call, final Metadata headers, final ServerCallHandler<Q, A> next)
     {
         final MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-        if (method.getType() == MethodDescriptor.MethodType.UNARY && !LINES.contains(method.getFullMethodName()))
+        if (method.getType() == MethodDescriptor.MethodType.UNARY &&
+            !QUEUED_METHODS.contains(method.getFullMethodName()))
         {
             return next.startCall(call, headers);
         }
-        final WaitingCall<Q, A> waiting = new WaitingCall<>(call, RequireLeader.isNeeded() ? SHORT_PATIENCE_NS :
+        final WaitingCall<Q, A> waiting = new WaitingCall<>(call, RequireLeader.isNeeded() ? REQUIRE_LEADER_TIMEOUT_NS :
             // As in etcd, a watch stays open and resumes when there is a leader again.
-            method.equals(WatchGrpc.getWatchMethod()) ? Long.MAX_VALUE : PATIENCE_NS);
+            method.equals(WatchGrpc.getWatchMethod()) ? Long.MAX_VALUE : TIMEOUT_NS);
         open.add(waiting);
         final ServerCall.Listener<Q> listener = next.startCall(waiting, headers);
         if (isClosed)
@@ -78,7 +80,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
     /** Fails the calls that have waited too long without a leader. {@code sinceNs} is when a leader was last seen. */
     void endWithoutLeader(final long sinceNs, final long nowNs)
     {
-        open.stream().filter(call -> nowNs - sinceNs >= call.patienceNs && nowNs - call.startNs >= call.patienceNs)
+        open.stream().filter(call -> nowNs - sinceNs >= call.timeoutNs && nowNs - call.startNs >= call.timeoutNs)
             .forEach(call -> call.end(EtcdError.NO_LEADER));
     }
 
@@ -93,13 +95,13 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
     private static final class WaitingCall<Q, A> extends SimpleForwardingServerCall<Q, A>
     {
         private final long startNs = System.nanoTime();
-        private final long patienceNs;
+        private final long timeoutNs;
         private boolean isEnded;
 
-        private WaitingCall(final ServerCall<Q, A> call, final long patienceNs)
+        private WaitingCall(final ServerCall<Q, A> call, final long timeoutNs)
         {
             super(call);
-            this.patienceNs = patienceNs;
+            this.timeoutNs = timeoutNs;
         }
 
         private void end(final EtcdError why)

@@ -62,12 +62,12 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
     static final class Connection
     {
         /** Completes when all watches so far have a revision and all delayed writes have started. Never fails. */
-        private CompletableFuture<?> clear = CompletableFuture.completedFuture(null);
+        private CompletableFuture<?> barrier = CompletableFuture.completedFuture(null);
 
         /** Delays the writes that arrive from now on until a future is done, with or without success. */
         void delayWritesUntil(final CompletableFuture<?> revision)
         {
-            clear = CompletableFuture.allOf(clear, revision).exceptionally(ex -> null);
+            barrier = CompletableFuture.allOf(barrier, revision).exceptionally(ex -> null);
         }
     }
 
@@ -86,19 +86,19 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
         @Override
         public void onHalfClose()
         {
-            if (connection.clear.isDone())
+            if (connection.barrier.isDone())
             {
                 super.onHalfClose();
             }
             else
             {
-                connection.delayWritesUntil(connection.clear.thenRun(Context.current().wrap(this::startLate)));
+                connection.delayWritesUntil(connection.barrier.thenRun(Context.current().wrap(this::startLate)));
             }
         }
 
         /**
-         * Starts the delayed call, unless it has ended meanwhile. The lock request of an ended call would never leave
-         * its queue.
+         * Starts the delayed call, unless it has ended meanwhile. A lock call that started after its end would never be
+         * removed from the lock's queue.
          */
         private synchronized void startLate()
         {

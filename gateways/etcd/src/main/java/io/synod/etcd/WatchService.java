@@ -15,10 +15,10 @@ import io.synod.store.Store;
 /** etcd's Watch service. Keeps track of the open {@link WatchStream}s. */
 final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseable
 {
-    private final Store store;
-    private final LeaderWatch leader;
-    private final Access access;
-    private final Headers headers;
+    final Store store;
+    final LeaderWatch leader;
+    final Access access;
+    final Headers headers;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
     WatchService(final Store store, final LeaderWatch leader, final Access access, final Headers headers)
@@ -38,11 +38,14 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
     @Override
     public StreamObserver<WatchRequest> watch(final StreamObserver<WatchResponse> observer)
     {
-        final WatchStream stream =
-            new WatchStream(
-            store, leader, access, headers, (ServerCallStreamObserver<WatchResponse>)observer, streams::remove);
+        final WatchStream stream = new WatchStream(this, (ServerCallStreamObserver<WatchResponse>)observer);
         streams.add(stream);
         return stream;
+    }
+
+    void onEnd(final WatchStream stream)
+    {
+        streams.remove(stream);
     }
 
     int streams()

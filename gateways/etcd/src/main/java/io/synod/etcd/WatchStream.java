@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.WatchCreateRequest;
@@ -17,7 +16,6 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.store.KeyRange;
-import io.synod.store.Store;
 import io.synod.store.StoreStatus;
 
 /**
@@ -31,16 +29,12 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     /** The number of a request field that the generated messages lack. */
     private static final int WATCH_ID_FIELD = 7;
     /** How many bytes may be buffered for a slow client before watches pause. */
-    private static final long MAX_UNSENT = 4 << 20;
+    private static final long MAX_UNSENT_BYTES = 4 << 20;
 
-    final Store store;
-    private final LeaderWatch leader;
-    private final Access access;
+    final WatchService service;
     private final Access.Caller caller = Access.caller();
     private final WatchOrder.Connection connection = WatchOrder.connection();
-    final Headers headers;
     private final ServerCallStreamObserver<WatchResponse> observer;
-    private final Consumer<WatchStream> onEnd;
     private final Map<Long, Watcher> watchers = new HashMap<>();
     /** Completes when the latest request has been handled. */
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
@@ -50,27 +44,17 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     private CompletableFuture<StoreStatus> revisionQuery = CompletableFuture.completedFuture(null);
     private volatile boolean isQueryWaiting;
     private long nextId;
-    private long unsent;
+    private long unsentBytes;
     /** Incremented by each event that invalidates a pending progress notification. */
-    private long changes;
+    private long invalidations;
     private boolean isEnded;
 
-    WatchStream(
-        final Store store,
-        final LeaderWatch leader,
-        final Access access,
-        final Headers headers,
-        final ServerCallStreamObserver<WatchResponse> observer,
-        final Consumer<WatchStream> onEnd)
+    WatchStream(final WatchService service, final ServerCallStreamObserver<WatchResponse> observer)
     {
-        this.store = store;
-        this.leader = leader;
-        this.access = access;
-        this.headers = headers;
+        this.service = service;
         this.observer = observer;
-        this.onEnd = onEnd;
         observer.setOnCancelHandler(this::end);
-        // The gateway may have ended the call.
+        // The close handler covers calls that the gateway has terminated (see WaitingCalls).
         observer.setOnCloseHandler(this::end);
         observer.setOnReadyHandler(this::onReady);
     }
@@ -102,7 +86,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
             revisionQuery = revisionQuery.exceptionally(ex -> null).thenCompose(before ->
             {
                 isQueryWaiting = false;
-                return leader.status();
+                return service.leader.status();
             });
             connection.delayWritesUntil(revisionQuery);
         }
@@ -133,8 +117,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     /** Completes with null if the caller may watch the keys, otherwise with etcd's error text. */
     private CompletableFuture<String> refusalOf(final WatchCreateRequest request)
     {
-        return access.rightsNearby(caller).thenAccept(
-            rights -> rights.checkRead(keyOf(request), request.getRangeEnd())).handle((may, ex) ->
+        return service.access.rightsNearby(caller).thenAccept(
+            rights -> rights.checkRead(keyOf(request), request.getRangeEnd())).handle((checked, ex) ->
             {
                 if (ex == null)
                 {
@@ -159,7 +143,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
             return;
         }
         final WatchResponse.Builder answer =
-            WatchResponse.newBuilder().setHeader(headers.at(status.revision())).setCreated(true);
+            WatchResponse.newBuilder().setHeader(service.headers.at(status.revision())).setCreated(true);
         final long wantedId = OpTranslator.unknownNumber(request, WATCH_ID_FIELD);
         final ByteString key = keyOf(request);
         final String refusal = notAllowed == null ? refusalOf(key, request, wantedId) : notAllowed;
@@ -177,7 +161,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         final Watcher watcher = new Watcher(this, id, range, request,
             request.getStartRevision() <= 0 ? status.revision() + 1 : request.getStartRevision());
         watchers.put(id, watcher);
-        changes++;
+        invalidations++;
         // The confirmation must precede any event.
         send(answer.setWatchId(id).build());
         if (watcher.next() < status.oldestRevision())
@@ -209,22 +193,22 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         if (watcher != null)
         {
             watcher.close();
-            send(WatchResponse.newBuilder().setHeader(headers.now()).setWatchId(id).setCanceled(true).build());
+            send(WatchResponse.newBuilder().setHeader(service.headers.now()).setWatchId(id).setCanceled(true).build());
         }
     }
 
     /** Sends one progress notification for the whole stream, once all watches have reached the current revision. */
     private void reportAll()
     {
-        leader.status().thenAccept(status ->
+        service.leader.status().thenAccept(status ->
         {
             final long revision = status.revision();
             final List<CompletableFuture<?>> notifications = new ArrayList<>();
             final long before;
             synchronized (this)
             {
-                before = changes;
-                watchers.values().forEach(watcher -> notifications.add(watcher.toldThrough(revision)));
+                before = invalidations;
+                watchers.values().forEach(watcher -> notifications.add(watcher.sentThrough(revision)));
             }
             CompletableFuture.allOf(notifications.toArray(CompletableFuture[]::new))
                 .thenRun(() -> reportAll(revision, before)).exceptionally(ex -> null);
@@ -237,9 +221,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         {
             return;
         }
-        if (changes == before)
+        if (invalidations == before)
         {
-            send(WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(NO_WATCH).build());
+            send(WatchResponse.newBuilder().setHeader(service.headers.at(revision)).setWatchId(NO_WATCH).build());
         }
         else
         {
@@ -257,8 +241,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         }
         if (!idle.isEmpty())
         {
-            leader.status().thenAccept(status -> idle.forEach(watcher ->
-                watcher.toldThrough(status.revision()).thenRun(() -> report(watcher, status.revision()))
+            service.leader.status().thenAccept(status -> idle.forEach(watcher ->
+                watcher.sentThrough(status.revision()).thenRun(() -> report(watcher, status.revision()))
                     .exceptionally(ex -> null)))
                 .exceptionally(ex -> null);
         }
@@ -268,7 +252,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     {
         if (isOpen(watcher) && !watcher.isPaused() && watcher.next() <= revision + 1)
         {
-            send(WatchResponse.newBuilder().setHeader(headers.at(revision)).setWatchId(watcher.id).build());
+            send(WatchResponse.newBuilder().setHeader(service.headers.at(revision)).setWatchId(watcher.id).build());
         }
     }
 
@@ -285,17 +269,17 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     /** Invalidates any pending progress notification. */
     void onPause()
     {
-        changes++;
+        invalidations++;
     }
 
     /** Whether flow control allows a watch to send more events. */
-    boolean lookForRoom()
+    boolean canSendEvents()
     {
         if (observer.isReady())
         {
-            unsent = 0;
+            unsentBytes = 0;
         }
-        return unsent < MAX_UNSENT;
+        return unsentBytes < MAX_UNSENT_BYTES;
     }
 
     /** The caller must hold this stream's lock. */
@@ -303,17 +287,17 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     {
         if (!isEnded)
         {
-            unsent += answer.getSerializedSize();
+            unsentBytes += answer.getSerializedSize();
             observer.onNext(answer);
         }
     }
 
     private synchronized void onReady()
     {
-        unsent = 0;
+        unsentBytes = 0;
         for (final Watcher watcher : watchers.values())
         {
-            changes += watcher.isPaused() ? 1 : 0;
+            invalidations += watcher.isPaused() ? 1 : 0;
             watcher.resume();
         }
     }
@@ -337,7 +321,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
         isEnded = true;
         watchers.values().forEach(Watcher::close);
         watchers.clear();
-        onEnd.accept(this);
+        service.onEnd(this);
     }
 
     @Override

@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import com.google.protobuf.UnknownFieldSet;
-import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.Event;
-import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import io.etcd.jetcd.api.WatchResponse;
@@ -65,8 +62,8 @@ final class Watcher implements WatchListener
 
     void start()
     {
-        watch = request.getPrevKv() ? stream.store.watchWithOld(range, next, this) :
-            stream.store.watch(range, next, this);
+        watch = request.getPrevKv() ? stream.service.store.watchWithOld(range, next, this) :
+            stream.service.store.watch(range, next, this);
     }
 
     boolean isPaused()
@@ -91,7 +88,7 @@ final class Watcher implements WatchListener
     }
 
     /** Completes when all changes through a revision have been sent, or the watch ends, or it resumes from a pause. */
-    CompletableFuture<?> toldThrough(final long revision)
+    CompletableFuture<?> sentThrough(final long revision)
     {
         return resumed != null ? resumed : CompletableFuture.anyOf(watch.toldThrough(revision),
             watch.end().exceptionally(ex -> null));
@@ -121,7 +118,7 @@ final class Watcher implements WatchListener
             {
                 return;
             }
-            if (!stream.lookForRoom())
+            if (!stream.canSendEvents())
             {
                 resumed = new CompletableFuture<>();
                 next = changes.get(0).revision();
@@ -130,8 +127,7 @@ final class Watcher implements WatchListener
                 return;
             }
             next = changes.get(changes.size() - 1).revision() + 1;
-            final List<Event> events = new ArrayList<>();
-            changes.stream().filter(this::isWanted).forEach(change -> events.add(event(change)));
+            final List<Event> events = changes.stream().filter(this::isWanted).map(this::event).toList();
             if (!events.isEmpty())
             {
                 isIdle = false;
@@ -147,13 +143,7 @@ final class Watcher implements WatchListener
 
     private Event event(final Change change)
     {
-        final Event.Builder event = Event.newBuilder();
-        if (change.isDeleted())
-        {
-            event.setType(Event.EventType.DELETE).setKv(KeyValue.newBuilder()
-                .setKey(UnsafeByteOperations.unsafeWrap(change.keyBytes())).setModRevision(change.revision()));
-        }
-        change.now().ifPresent(now -> event.setKv(Ranges.message(now)));
+        final Event.Builder event = Ranges.event(change);
         // A value written earlier in the same transaction was never visible.
         change.before().filter(before -> before.revision() < change.revision())
             .ifPresent(before -> event.setPrevKv(Ranges.message(before)));
@@ -171,7 +161,7 @@ final class Watcher implements WatchListener
             bytes += event.getSerializedSize();
             if (bytes >= MAX_BYTES && answer.getEventsCount() > 0 && (isNewRevision || takesFragments))
             {
-                answer.setHeader(stream.headers.at(revision));
+                answer.setHeader(stream.service.headers.at(revision));
                 stream.send((isNewRevision ? answer : answer.clone().setUnknownFields(IS_FRAGMENT)).build());
                 answer.clearEvents();
                 bytes = event.getSerializedSize();
@@ -179,13 +169,13 @@ final class Watcher implements WatchListener
             revision = event.getKv().getModRevision();
             answer.addEvents(event);
         }
-        stream.send(answer.setHeader(stream.headers.at(revision)).build());
+        stream.send(answer.setHeader(stream.service.headers.at(revision)).build());
     }
 
     /** Cancels the watch because its next revision has been compacted. {@code oldest} is the oldest that remains. */
     void cancel(final long oldest)
     {
-        stream.send(WatchResponse.newBuilder().setHeader(stream.headers.at(0)).setWatchId(id)
+        stream.send(WatchResponse.newBuilder().setHeader(stream.service.headers.at(0)).setWatchId(id)
             .setCanceled(true).setCompactRevision(oldest).build());
         stream.remove(this);
     }

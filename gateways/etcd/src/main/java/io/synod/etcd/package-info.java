@@ -5,7 +5,7 @@
  * <pre>
  *   EtcdGateway --&gt; KvService, LeaseService ...     one class per etcd service
  *                     --&gt; RequestRules              request validation
- *                     --&gt; OpTranslator, Ranges             requests to store operations
+ *                     --&gt; OpTranslator, Ranges      requests to store operations
  *                     --&gt; TxnAnswer, Answers        results to responses; EtcdError maps errors
  * </pre>
  *

@@ -8,8 +8,11 @@ import java.util.Set;
 
 import io.synod.protocol.ConfigException;
 
-/** The allow list of four-letter words. It also applies to the corresponding commands of the admin server. */
-final class AllowedWords
+/**
+ * The allow list of ZooKeeper's four-letter words, which are monitoring commands such as {@code ruok}. It also applies
+ * to the corresponding commands of the admin server.
+ */
+record AllowedWords(Set<String> words)
 {
     /** All of ZooKeeper's four-letter words, so that the list in a zoo.cfg can be used unchanged. */
     private static final List<String> KNOWN = List.of("conf", "cons", "crst", "dirs", "dump", "envi", "gtmk", "hash",
@@ -17,14 +20,7 @@ final class AllowedWords
 
     static final AllowedWords ALL = new AllowedWords(Set.copyOf(KNOWN));
 
-    private final Set<String> words;
-
-    private AllowedWords(final Set<String> words)
-    {
-        this.words = words;
-    }
-
-    /** See {@link GatewayConfig#withAllowedWords}. */
+    /** Parses a list of words, as described at {@link GatewayConfig#withAllowedWords}. */
     static AllowedWords of(final Collection<String> listed)
     {
         final Set<String> words = new HashSet<>(Set.of("srvr"));
@@ -54,7 +50,7 @@ final class AllowedWords
         return KNOWN.contains(word) && !words.contains(word);
     }
 
-    /** ZooKeeper's text, which Solr and other tools match. */
+    /** Returns ZooKeeper's refusal of a word. Solr and other tools match this text. */
     static String refusalOf(final String word)
     {
         return word + " is not executed because it is not in the whitelist.";

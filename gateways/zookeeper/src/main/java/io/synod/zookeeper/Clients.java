@@ -16,7 +16,10 @@ import io.synod.OrderedLog;
 import io.synod.tree.Applied;
 import io.synod.tree.TreeRequest;
 
-/** All clients of a gateway. Only the connection thread uses this class. */
+/**
+ * The client connections of a gateway, and what they share. Only the connection thread uses this class. A <em>step</em>
+ * is the update of the tree by one applied command; see {@link TreeChannel}.
+ */
 final class Clients implements TreeChannel.Listener
 {
     /** How often the gateway reports its active sessions to the members. */
@@ -29,7 +32,7 @@ final class Clients implements TreeChannel.Listener
     /** How long handshakes may wait for a leader. An election takes less time, so most clients do not notice it. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final TreeChannel line;
+    private final TreeChannel treeChannel;
     private final Watches watches = new Watches();
     private final ReadRequests reads = new ReadRequests(watches);
     private final ServerCounts counts = new ServerCounts();
@@ -39,12 +42,12 @@ final class Clients implements TreeChannel.Listener
     private final Set<Connection> all = new HashSet<>();
     private final Long2ObjectHashMap<Connection> bySession = new Long2ObjectHashMap<>();
     /** Connections with responses or events that were written but not flushed. */
-    private final List<Connection> unsent = new ArrayList<>();
-    /** The connections that are waiting to send a request while the {@link TreeChannel} is full. They take turns. */
-    private final Set<Connection> awaitingRoom = new LinkedHashSet<>();
+    private final List<Connection> unflushed = new ArrayList<>();
+    /** The connections that wait to send a request while the {@link TreeChannel} is full, in order of arrival. */
+    private final Set<Connection> awaitingCapacity = new LinkedHashSet<>();
     private final ClusterHealth cluster;
     /** When a leader was last known, or the gateway started. */
-    private long ledNs;
+    private long leaderSeenNs;
     private boolean isSweeping;
     /** When the unconfirmed report of active sessions was sent; 0 if there is none. */
     private long reportedNs;
@@ -52,16 +55,16 @@ final class Clients implements TreeChannel.Listener
     Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterHealth cluster)
     {
         this.cluster = cluster;
-        line = new TreeChannel(log, loop, this);
+        treeChannel = new TreeChannel(log, loop, this);
         digests = new Digests(config.superDigest());
         maxTimeoutMs = config.maxTimeoutMs();
         clock = config.clock();
-        ledNs = clock.nanoTime();
+        leaderSeenNs = clock.nanoTime();
     }
 
-    TreeChannel line()
+    TreeChannel treeChannel()
     {
-        return line;
+        return treeChannel;
     }
 
     Watches watches()
@@ -110,9 +113,9 @@ final class Clients implements TreeChannel.Listener
         final long nowNs = clock.nanoTime();
         if (cluster.hasLeader().getAsBoolean())
         {
-            ledNs = nowNs;
+            leaderSeenNs = nowNs;
         }
-        return nowNs - ledNs;
+        return nowNs - leaderSeenNs;
     }
 
     /** Whether the members are slow or unreachable, so that clients should use another server. */
@@ -122,7 +125,7 @@ final class Clients implements TreeChannel.Listener
             reportedNs != 0 && clock.nanoTime() - reportedNs > MAX_SILENCE_NS;
     }
 
-    /** The result for health checks. As in ZooKeeper, a server without a leader does not serve. */
+    /** Whether health checks should succeed. As in ZooKeeper, a server without a leader does not serve. */
     boolean isServing()
     {
         return cluster.hasLeader().getAsBoolean() && !isStalled();
@@ -143,7 +146,7 @@ final class Clients implements TreeChannel.Listener
     void remove(final Connection connection)
     {
         all.remove(connection);
-        awaitingRoom.remove(connection);
+        awaitingCapacity.remove(connection);
         watches.removeAll(connection);
         if (bySession.get(connection.session()) == connection)
         {
@@ -160,7 +163,7 @@ final class Clients implements TreeChannel.Listener
     void touch()
     {
         // This only keeps the statistics current. Each response also calls catchUp().
-        line.catchUp();
+        treeChannel.catchUp();
         all().forEach(Connection::onSecond);
         if (isStalled())
         {
@@ -170,12 +173,12 @@ final class Clients implements TreeChannel.Listener
         {
             return;
         }
-        final List<Long> heard =
-            bySession.values().stream().filter(Connection::takeHeard).map(Connection::session).sorted().toList();
-        if (!heard.isEmpty())
+        final List<Long> active =
+            bySession.values().stream().filter(Connection::takeActivity).map(Connection::session).sorted().toList();
+        if (!active.isEmpty())
         {
             reportedNs = clock.nanoTime();
-            line.report(origin -> TreeRequest.touch(origin, heard), () -> reportedNs = 0);
+            treeChannel.report(origin -> TreeRequest.touch(origin, active), () -> reportedNs = 0);
         }
     }
 
@@ -184,14 +187,14 @@ final class Clients implements TreeChannel.Listener
      */
     void sweep(final long timeMs)
     {
-        line.catchUp();
-        if (!isSweeping && upgrade() == Upgrade.COMPLETE && !line.isFull() && line.view() != null &&
-            line.view().hasExpiredNodes(timeMs))
+        treeChannel.catchUp();
+        if (!isSweeping && upgrade() == Upgrade.COMPLETE && !treeChannel.isFull() && treeChannel.view() != null &&
+            treeChannel.view().hasExpiredNodes(timeMs))
         {
             isSweeping = true;
-            line.report(TreeRequest::sweep, () -> isSweeping = false);
+            treeChannel.report(TreeRequest::sweep, () -> isSweeping = false);
         }
-        onRest();
+        onBatchEnd();
     }
 
     @Override
@@ -216,54 +219,54 @@ final class Clients implements TreeChannel.Listener
         closeAll();
     }
 
-    void awaitRoom(final Connection connection)
+    void awaitCapacity(final Connection connection)
     {
-        awaitingRoom.add(connection);
+        awaitingCapacity.add(connection);
     }
 
     @Override
-    public void onRoom()
+    public void onCapacity()
     {
-        if (awaitingRoom.isEmpty())
+        if (awaitingCapacity.isEmpty())
         {
             return;
         }
-        while (!awaitingRoom.isEmpty() && !line.isFull())
+        while (!awaitingCapacity.isEmpty() && !treeChannel.isFull())
         {
-            final Connection next = awaitingRoom.iterator().next();
-            awaitingRoom.remove(next);
-            next.goOn();
+            final Connection next = awaitingCapacity.iterator().next();
+            awaitingCapacity.remove(next);
+            next.startRequests();
         }
-        onRest();
+        onBatchEnd();
     }
 
     /**
      * Resumes a connection whose socket is writable again. This is deferred, because Netty reports it during a flush.
      */
-    void goOnLater(final Connection connection)
+    void resumeLater(final Connection connection)
     {
-        line.execute(() ->
+        treeChannel.execute(() ->
         {
-            connection.goOn();
-            onRest();
+            connection.startRequests();
+            onBatchEnd();
         });
     }
 
     void sendLater(final Connection connection)
     {
-        unsent.add(connection);
+        unflushed.add(connection);
     }
 
     /** Flushes all connections, so that one system call sends many responses. */
     @Override
-    public void onRest()
+    public void onBatchEnd()
     {
-        for (int i = 0; i < unsent.size(); i++)
+        for (int i = 0; i < unflushed.size(); i++)
         {
-            unsent.get(i).flush();
+            unflushed.get(i).flush();
         }
-        unsent.clear();
-        line.watch(!watches.isEmpty());
+        unflushed.clear();
+        treeChannel.watch(!watches.isEmpty());
     }
 
     void closeAll()

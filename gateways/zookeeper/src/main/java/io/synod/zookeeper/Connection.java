@@ -25,14 +25,15 @@ import io.synod.tree.TreeRequest;
 import io.synod.tree.TreeView;
 
 /**
- * One client connection. Responses are sent in request order. A write goes to the members at once, and later requests
- * wait until this gateway has seen the write's step.
+ * One client connection. Responses are sent in request order. A write is sent to the members immediately, and later
+ * requests wait until this gateway has seen its result. That result is a <em>step</em>: the update of the tree by one
+ * applied command ({@link Applied}).
  * <p>
- * A started request is answered as soon as it is first in line, even if the client is not reading. Otherwise its
+ * A started request is answered as soon as all earlier requests are, even if the client is not reading. Otherwise its
  * response would include later writes. Memory is therefore bounded by not starting further requests, which stay in the
  * inbox and in the socket.
  */
-final class Connection implements ReadRequests.Reader
+final class Connection
 {
     /** No request is started while the client has this many requests, or this many bytes, in flight. */
     private static final int MAX_REQUESTS = 1_000;
@@ -51,12 +52,12 @@ final class Connection implements ReadRequests.Reader
      * The maximum total length of a client's identities. Every write carries all of them, so they must fit into one
      * command together with the longest request.
      */
-    private static final int MAX_IDENTITY_LETTERS = 64 << 10;
+    private static final int MAX_IDENTITY_CHARS = 64 << 10;
     /** How long a client may take to send its handshake, and to read the last responses of a closing connection. */
-    static final int PATIENCE_SECONDS = 10;
+    static final int TIMEOUT_SECONDS = 10;
     private static final int SYNC_CONNECTED = 3;
 
-    /** A request that waits for its turn. */
+    /** A started request that has not been answered yet. */
     private static final class Request
     {
         private final int xid;
@@ -66,7 +67,7 @@ final class Connection implements ReadRequests.Reader
         private final long startNs = System.nanoTime();
         /** The opcode of each operation of a write. */
         private int[] types;
-        /** An error that was found before the request's turn. */
+        /** The error code, if the request could not be decoded. */
         private int error;
         private boolean isWaiting;
         private Applied step;
@@ -82,7 +83,7 @@ final class Connection implements ReadRequests.Reader
 
     private final Channel channel;
     private final Clients clients;
-    private final TreeChannel line;
+    private final TreeChannel treeChannel;
     private final ConnectionStats stats;
     private final Deque<Request> requests = new ArrayDeque<>();
     /** Requests that have arrived but were not started. */
@@ -91,17 +92,18 @@ final class Connection implements ReadRequests.Reader
     private int requestBytes;
     private int waitingReads;
     /** Seconds until the connection is closed; 0 if there is no deadline. */
-    private int secondsLeft = PATIENCE_SECONDS;
+    private int secondsLeft = TIMEOUT_SECONDS;
     private List<Identity> identities;
     private boolean hasBegun;
     /** Null except while a handshake is in progress. */
     private Handshake handshake;
-    /** A step that the members applied after the handshake arrived; 0 until one is known. */
+    /** The number of a step that the members applied after the handshake arrived; 0 until one is known. */
     private long knownStep;
     private long session;
+    /** Identifies this connection's use of the session. It changes when the session moves to another connection. */
     private long attachment;
     private int timeoutMs;
-    private boolean wasHeard;
+    private boolean wasActive;
     private boolean isEnding;
     private boolean isFlushDue;
 
@@ -109,19 +111,17 @@ final class Connection implements ReadRequests.Reader
     {
         this.channel = channel;
         this.clients = clients;
-        line = clients.line();
+        treeChannel = clients.treeChannel();
         stats = new ConnectionStats(channel.remoteAddress(), clients.counts());
         this.identities = List.copyOf(identities);
     }
 
-    @Override
-    public List<Identity> identities()
+    List<Identity> identities()
     {
         return identities;
     }
 
-    @Override
-    public long session()
+    long session()
     {
         return session;
     }
@@ -132,11 +132,11 @@ final class Connection implements ReadRequests.Reader
     }
 
     /** Returns whether the client has sent anything since the last call. */
-    boolean takeHeard()
+    boolean takeActivity()
     {
-        final boolean heard = wasHeard;
-        wasHeard = false;
-        return heard;
+        final boolean active = wasActive;
+        wasActive = false;
+        return active;
     }
 
     /**
@@ -154,34 +154,34 @@ final class Connection implements ReadRequests.Reader
     /** Receives a request, without its length prefix. */
     void onFrame(final byte[] frame)
     {
-        wasHeard = true;
+        wasActive = true;
         stats.onReceived();
         if (!isEnding)
         {
             inbox.add(frame);
             inboxBytes += FRAME_OVERHEAD + frame.length;
-            goOn();
+            startRequests();
         }
     }
 
     /** Starts as many requests as the limits allow. Call this whenever capacity may have become free. */
-    void goOn()
+    void startRequests()
     {
-        while (!isEnding && !inbox.isEmpty() && hasRoom())
+        while (!isEnding && !inbox.isEmpty() && canStartRequest())
         {
-            if (line.isFull() && needsMembers(inbox.peek()))
+            if (treeChannel.isFull() && needsMembers(inbox.peek()))
             {
-                clients.awaitRoom(this);
+                clients.awaitCapacity(this);
                 break;
             }
             final byte[] frame = inbox.poll();
             inboxBytes -= FRAME_OVERHEAD + frame.length;
-            take(frame);
+            start(frame);
         }
         channel.config().setAutoRead(inboxBytes < MAX_INBOX_BYTES);
     }
 
-    private boolean hasRoom()
+    private boolean canStartRequest()
     {
         return !hasBegun || session != 0 && channel.isWritable() && requests.size() < MAX_REQUESTS &&
             requestBytes < MAX_REQUEST_BYTES && waitingReads < MAX_WAITING_READS;
@@ -190,18 +190,18 @@ final class Connection implements ReadRequests.Reader
     private boolean needsMembers(final byte[] frame)
     {
         return !hasBegun ||
-            frame.length >= 2 * Integer.BYTES && isOrdered(ByteBuffer.wrap(frame).getInt(Integer.BYTES));
+            frame.length >= 2 * Integer.BYTES && isSubmitted(ByteBuffer.wrap(frame).getInt(Integer.BYTES));
     }
 
-    private static boolean isOrdered(final int type)
+    private static boolean isSubmitted(final int type)
     {
         return ChangeRequests.isChange(type) || type == OpCode.SYNC || type == OpCode.CLOSE_SESSION;
     }
 
-    private void take(final byte[] frame)
+    private void start(final byte[] frame)
     {
-        // Progress counts as activity, because the client's pings may be stuck in the socket behind other requests.
-        wasHeard = true;
+        // Starting a request keeps the session alive, because the client's pings may be stuck behind other requests.
+        wasActive = true;
         try
         {
             if (hasBegun)
@@ -235,16 +235,16 @@ final class Connection implements ReadRequests.Reader
         {
             // Send a request without effect first. A command that resumes the session could get stuck in an isolated
             // member's queue, and later take the session from the server that the client has moved to.
-            line.send(TreeRequest::hello, step -> onMembersReached(step, frame));
+            treeChannel.send(TreeRequest::hello, step -> onMembersReached(step, frame));
         }
         else
         {
-            line.send(origin -> handshake.command(origin, knownStep, clients.upgrade()), this::onSession);
+            treeChannel.send(origin -> handshake.command(origin, knownStep, clients.upgrade()), this::onSession);
         }
     }
 
     /** Closes the connection unless the handshake can continue after this step. */
-    private boolean survives(final Applied step)
+    private boolean continuesHandshake(final Applied step)
     {
         // A client that has seen a later zxid than the members have must come from another cluster.
         if (step == null || isEnding || !channel.isActive() || step.view().zxid() < handshake.lastZxid() ||
@@ -260,19 +260,19 @@ final class Connection implements ReadRequests.Reader
      */
     private void onMembersReached(final Applied step, final byte[] frame)
     {
-        if (survives(step))
+        if (continuesHandshake(step))
         {
             knownStep = step.view().step();
             hasBegun = false;
             inbox.addFirst(frame);
             inboxBytes += FRAME_OVERHEAD + frame.length;
-            goOn();
+            startRequests();
         }
     }
 
     private void onSession(final Applied step)
     {
-        if (!survives(step))
+        if (!continuesHandshake(step))
         {
             return;
         }
@@ -297,7 +297,7 @@ final class Connection implements ReadRequests.Reader
             end();
             return;
         }
-        goOn();
+        startRequests();
     }
 
     private void onRequest(final byte[] frame)
@@ -313,7 +313,7 @@ final class Connection implements ReadRequests.Reader
         final Request request = new Request(xid, type, in, frame.length);
         requests.add(request);
         requestBytes += request.length;
-        waitingReads += isOrdered(type) ? 0 : 1;
+        waitingReads += isSubmitted(type) ? 0 : 1;
         try
         {
             if (ChangeRequests.isChange(type))
@@ -322,16 +322,16 @@ final class Connection implements ReadRequests.Reader
                 request.types = changes.types();
                 final TreeRequest.Change change =
                     new TreeRequest.Change(session, attachment, identities, type == OpCode.MULTI, changes.ops());
-                order(request, origin -> clients.upgrade() == Upgrade.COMPLETE ?
+                submit(request, origin -> clients.upgrade() == Upgrade.COMPLETE ?
                     TreeRequest.changeWithAnyDigest(origin, change) : TreeRequest.change(origin, change));
             }
             else if (type == OpCode.SYNC)
             {
-                order(request, TreeRequest::hello);
+                submit(request, TreeRequest::hello);
             }
             else if (type == OpCode.CLOSE_SESSION)
             {
-                order(request, origin -> TreeRequest.close(origin, session, attachment));
+                submit(request, origin -> TreeRequest.close(origin, session, attachment));
             }
         }
         catch (final RequestError ex)
@@ -345,10 +345,10 @@ final class Connection implements ReadRequests.Reader
         answer();
     }
 
-    private void order(final Request request, final Function<TreeRequest.Origin, byte[]> command)
+    private void submit(final Request request, final Function<TreeRequest.Origin, byte[]> command)
     {
         request.isWaiting = true;
-        line.send(command, step ->
+        treeChannel.send(command, step ->
         {
             if (step == null)
             {
@@ -359,12 +359,12 @@ final class Connection implements ReadRequests.Reader
             request.isWaiting = false;
             request.step = step;
             answer();
-            goOn();
+            startRequests();
         });
     }
 
     /** Adds an identity that the client has authenticated. */
-    void prove(final Identity identity)
+    void addIdentity(final Identity identity)
     {
         if (!identities.contains(identity))
         {
@@ -381,10 +381,10 @@ final class Connection implements ReadRequests.Reader
         final byte[] proof = in.readBytesOrNull();
         final boolean isKnown = scheme.equals("digest") && proof != null &&
             proof.length + identities.stream().mapToInt(identity -> identity.id().length()).sum() <=
-            MAX_IDENTITY_LETTERS;
+            MAX_IDENTITY_CHARS;
         if (isKnown)
         {
-            clients.digests().identitiesOf(proof).forEach(this::prove);
+            clients.digests().identitiesOf(proof).forEach(this::addIdentity);
         }
         // These schemes need no proof: the address, and any certificate, are known from the connection.
         final boolean isProved = isKnown || (scheme.equals("ip") || scheme.equals("x509")) &&
@@ -396,16 +396,16 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    /** Answers all requests whose turn has come. */
+    /** Answers requests in order, until one is still waiting for the members. */
     private void answer()
     {
         while (!isEnding && !requests.isEmpty() && !requests.peek().isWaiting)
         {
             final Request request = requests.poll();
             requestBytes -= request.length;
-            waitingReads -= isOrdered(request.type) ? 0 : 1;
+            waitingReads -= isSubmitted(request.type) ? 0 : 1;
             answer(request);
-            stats.onAnswer(request.type, request.xid, line.view().zxid(), System.nanoTime() - request.startNs);
+            stats.onAnswer(request.type, request.xid, treeChannel.view().zxid(), System.nanoTime() - request.startNs);
         }
     }
 
@@ -417,7 +417,7 @@ final class Connection implements ReadRequests.Reader
             close();
             return;
         }
-        final TreeView view = request.step == null ? line.view() : request.step.view();
+        final TreeView view = request.step == null ? treeChannel.view() : request.step.view();
         final RecordWriter out = head(request.xid, view.zxid(), TreeError.OK);
         int error = request.error;
         if (error == TreeError.OK)
@@ -496,8 +496,8 @@ final class Connection implements ReadRequests.Reader
         }
     }
 
-    @Override
-    public void onEvent(final int type, final String path, final long zxid, final List<Acl> acl)
+    /** Sends a watch event, if the node's ACL lets this client read it. The type is the protocol's event code. */
+    void onEvent(final int type, final String path, final long zxid, final List<Acl> acl)
     {
         if (AccessRules.allows(acl, Acl.READ, identities))
         {
@@ -510,9 +510,9 @@ final class Connection implements ReadRequests.Reader
     void onSessionGone(final Applied step)
     {
         final Request first = requests.peek();
-        final boolean hasAsked =
+        final boolean isCloseRequested =
             first != null && first.type == OpCode.CLOSE_SESSION && step.session().attachment() == 0;
-        if (!hasAsked)
+        if (!isCloseRequested)
         {
             close();
         }
@@ -526,7 +526,7 @@ final class Connection implements ReadRequests.Reader
             return;
         }
         isEnding = true;
-        secondsLeft = PATIENCE_SECONDS;
+        secondsLeft = TIMEOUT_SECONDS;
         isFlushDue = false;
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
@@ -543,13 +543,13 @@ final class Connection implements ReadRequests.Reader
         return stats;
     }
 
-    /** See {@link ConnectionStats#traffic}. */
+    /** Returns the connection's traffic statistics, for operators. */
     Map<String, Object> traffic()
     {
         return stats.traffic(requests.size() + inbox.size());
     }
 
-    /** See {@link ConnectionStats#all}. */
+    /** Returns the statistics of the connection and its session, for operators. */
     Map<String, Object> figures()
     {
         return stats.all(requests.size() + inbox.size(), session, timeoutMs);

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -49,8 +50,8 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
         {
             try
             {
-                connection.prove(new Identity("x509", context.pipeline().get(SslHandler.class).engine().getSession()
-                    .getPeerPrincipal().getName()));
+                final SSLSession session = context.pipeline().get(SslHandler.class).engine().getSession();
+                connection.addIdentity(new Identity("x509", session.getPeerPrincipal().getName()));
             }
             catch (final SSLPeerUnverifiedException ex)
             {
@@ -63,7 +64,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message)
     {
-        clients.line().catchUp();
+        clients.treeChannel().catchUp();
         if (message instanceof String word)
         {
             // Tools such as "nc -N" close their sending side after the word, and still read the whole answer.
@@ -81,7 +82,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelReadComplete(final ChannelHandlerContext context)
     {
-        clients.onRest();
+        clients.onBatchEnd();
     }
 
     @Override
@@ -89,7 +90,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     {
         if (context.channel().isWritable())
         {
-            clients.goOnLater(connection);
+            clients.resumeLater(connection);
         }
     }
 

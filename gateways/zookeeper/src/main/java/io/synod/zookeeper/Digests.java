@@ -9,22 +9,19 @@ import java.util.List;
 import io.synod.support.MessageDigests;
 import io.synod.tree.Identity;
 
-/** Authenticates the {@code digest} scheme: a user name and a password. */
-final class Digests
+/**
+ * Authenticates ZooKeeper's {@code digest} scheme: a user name and a password.
+ *
+ * @param superDigest the superuser's digest; null if there is no superuser.
+ */
+record Digests(String superDigest)
 {
-    /** The superuser's digest; null if there is no superuser. */
-    private final String superDigest;
-
-    Digests(final String superDigest)
-    {
-        this.superDigest = superDigest;
-    }
-
     /** Returns the identities that {@code name:password} proves. */
     List<Identity> identitiesOf(final byte[] nameAndPassword)
     {
         final String text = new String(nameAndPassword, StandardCharsets.UTF_8);
-        final String digest = text.split(":", 2)[0] + ":" + hashOf(text);
+        final byte[] hash = MessageDigests.of("SHA1").digest(text.getBytes(StandardCharsets.UTF_8));
+        final String digest = text.split(":", 2)[0] + ":" + Base64.getEncoder().encodeToString(hash);
         final List<Identity> identities = new ArrayList<>();
         if (digest.equals(superDigest))
         {
@@ -32,11 +29,5 @@ final class Digests
         }
         identities.add(new Identity("digest", digest));
         return identities;
-    }
-
-    private static String hashOf(final String text)
-    {
-        return Base64.getEncoder().encodeToString(
-            MessageDigests.of("SHA1").digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

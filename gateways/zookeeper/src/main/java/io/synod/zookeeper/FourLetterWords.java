@@ -10,11 +10,12 @@ import java.util.stream.Collectors;
 
 import io.synod.tree.Identity;
 
-/** Answers the four-letter words that monitoring tools send. */
-record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
+/** Answers ZooKeeper's four-letter words: the plain-text commands, such as {@code ruok}, of monitoring tools. */
+record FourLetterWords(Clients clients, Reports reports, ServerFacts facts, AllowedWords allowed)
 {
+    private static final String HEADER = "Zookeeper version: " + Reports.RELEASE + "\n";
     /** The words that ZooKeeper answers only while it serves clients. */
-    private static final Set<String> OF_SERVING =
+    private static final Set<String> NEED_SERVING =
         Set.of("conf", "cons", "crst", "dirs", "dump", "hash", "mntr", "srst", "srvr", "stat", "wchc", "wchp", "wchs");
 
     /** Returns the response to a word. It includes only the paths that a caller with these identities may see. */
@@ -24,7 +25,8 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
         {
             return AllowedWords.refusalOf(word) + "\n";
         }
-        return OF_SERVING.contains(word) && !clients.isServing() ? Reports.NOT_SERVING + "\n" : answerOf(word, caller);
+        return NEED_SERVING.contains(word) && !clients.isServing() ? Reports.NOT_SERVING + "\n" :
+            answerOf(word, caller);
     }
 
     private String answerOf(final String word, final List<Identity> caller)
@@ -35,18 +37,18 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
             case "isro" -> clients.isServing() ? "rw" : "null";
             // The trace mask is 0, because nothing is traced.
             case "gtmk" -> "0";
-            // Members compare their trees automatically, and a member that differs stops.
+            // There is no hash to report: members compare their trees automatically, and a member that differs stops.
             case "hash" -> "";
             case "conf" -> configuration();
             case "envi" -> "Environment:\n" + lines(reports.environment(), "=");
-            case "dirs" -> lines(reports.directories(), ": ");
-            case "srvr" -> header() + server();
-            case "stat" -> header() + "Clients:\n" + connections(Connection::traffic) + "\n" + server();
+            case "dirs" -> lines(facts.directories(), ": ");
+            case "srvr" -> HEADER + server();
+            case "stat" -> HEADER + "Clients:\n" + connections(Connection::traffic) + "\n" + server();
             case "cons" -> connections(Connection::figures) + "\n";
             case "dump" -> sessions(caller);
             case "wchs" -> watches();
-            case "wchc" -> watchedPaths(caller) + "\n";
-            case "wchp" -> watchingSessions(caller) + "\n";
+            case "wchc" -> groups(reports.watchedPaths(caller), FourLetterWords::hex, String::valueOf) + "\n";
+            case "wchp" -> groups(reports.watchingSessions(caller), String::valueOf, FourLetterWords::hex) + "\n";
             case "mntr" -> reports.monitor().entrySet().stream()
                 .map(entry -> "zk_" + entry.getKey() + "\t" + entry.getValue() + "\n").collect(Collectors.joining());
             case "srst" ->
@@ -70,31 +72,26 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
             .collect(Collectors.joining());
     }
 
-    private static String header()
-    {
-        return "Zookeeper version: " + Reports.RELEASE + "\n";
-    }
-
     private String configuration()
     {
-        final Map<String, Object> facts = reports.configuration();
-        final Map<String, Object> sizes = reports.directories();
+        final Map<String, Object> config = reports.configuration();
+        final Map<String, Object> sizes = facts.directories();
         final Map<String, Object> lines = new LinkedHashMap<>();
-        lines.put("clientPort", reports.isEncrypted() ? -1 : facts.get("client_port"));
-        lines.put("secureClientPort", reports.isEncrypted() ? facts.get("client_port") : -1);
+        lines.put("clientPort", reports.isEncrypted() ? -1 : config.get("client_port"));
+        lines.put("secureClientPort", reports.isEncrypted() ? config.get("client_port") : -1);
         // A gateway without a member has no directory, and Solr reports an empty value as an error.
-        final Object directory = "".equals(facts.get("data_dir")) ? "none" : facts.get("data_dir");
+        final Object directory = "".equals(config.get("data_dir")) ? "none" : config.get("data_dir");
         lines.put("dataDir", directory);
         lines.put("dataDirSize", sizes.get("datadir_size"));
         lines.put("dataLogDir", directory);
         lines.put("dataLogSize", sizes.get("logdir_size"));
-        lines.put("tickTime", facts.get("tick_time"));
-        lines.put("maxClientCnxns", facts.get("max_client_cnxns"));
-        lines.put("minSessionTimeout", facts.get("min_session_timeout"));
-        lines.put("maxSessionTimeout", facts.get("max_session_timeout"));
-        lines.put("clientPortListenBacklog", facts.get("client_port_listen_backlog"));
-        lines.put("serverId", facts.get("server_id"));
-        final String members = reports.memberList();
+        lines.put("tickTime", config.get("tick_time"));
+        lines.put("maxClientCnxns", config.get("max_client_cnxns"));
+        lines.put("minSessionTimeout", config.get("min_session_timeout"));
+        lines.put("maxSessionTimeout", config.get("max_session_timeout"));
+        lines.put("clientPortListenBacklog", config.get("client_port_listen_backlog"));
+        lines.put("serverId", config.get("server_id"));
+        final String members = facts.memberList();
         return lines(lines, "=") + (members.isEmpty() ? "" : "membership: \n" + members);
     }
 
@@ -154,11 +151,7 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
             .append(connection.figures().get("session_timeout")).append("ms\n"));
         final Map<Long, List<String>> ephemerals = reports.ephemerals(caller);
         text.append("ephemeral nodes dump:\nSessions with Ephemerals (").append(ephemerals.size()).append("):\n");
-        ephemerals.forEach((session, paths) ->
-        {
-            text.append(hex(session)).append(":\n");
-            paths.forEach(path -> text.append('\t').append(path).append('\n'));
-        });
+        text.append(groups(ephemerals, session -> hex(session) + ":", String::valueOf));
         return text.append("Connections dump:\n").append(connections(Connection::traffic)).toString();
     }
 
@@ -169,24 +162,15 @@ record FourLetterWords(Clients clients, Reports reports, AllowedWords allowed)
             " paths\nTotal watches:" + summary.get("num_total_watches") + "\n";
     }
 
-    private String watchedPaths(final List<Identity> caller)
+    /** Formats each key on a line, followed by its values on indented lines. */
+    private static <K, V> String groups(
+        final Map<K, List<V>> groups, final Function<K, String> formatKey, final Function<V, String> formatValue)
     {
         final StringBuilder text = new StringBuilder();
-        reports.watchedPaths(caller).forEach((session, paths) ->
+        groups.forEach((key, values) ->
         {
-            text.append(hex(session)).append('\n');
-            paths.forEach(path -> text.append('\t').append(path).append('\n'));
-        });
-        return text.toString();
-    }
-
-    private String watchingSessions(final List<Identity> caller)
-    {
-        final StringBuilder text = new StringBuilder();
-        reports.watchingSessions(caller).forEach((path, sessions) ->
-        {
-            text.append(path).append('\n');
-            sessions.forEach(session -> text.append('\t').append(hex(session)).append('\n'));
+            text.append(formatKey.apply(key)).append('\n');
+            values.forEach(value -> text.append('\t').append(formatValue.apply(value)).append('\n'));
         });
         return text.toString();
     }

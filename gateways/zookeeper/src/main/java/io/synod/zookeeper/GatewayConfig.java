@@ -4,6 +4,7 @@ package io.synod.zookeeper;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.function.Consumer;
 
 import org.agrona.concurrent.NanoClock;
 
@@ -35,7 +36,7 @@ public final class GatewayConfig
         this.address = address;
     }
 
-    private GatewayConfig copy()
+    private GatewayConfig with(final Consumer<GatewayConfig> change)
     {
         final GatewayConfig copy = new GatewayConfig(address);
         copy.tls = tls;
@@ -45,6 +46,7 @@ public final class GatewayConfig
         copy.allowedWords = allowedWords;
         copy.containerCheckInterval = containerCheckInterval;
         copy.clock = clock;
+        change.accept(copy);
         return copy;
     }
 
@@ -66,9 +68,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withSuperDigest(final String digest)
     {
-        final GatewayConfig copy = copy();
-        copy.superDigest = digest;
-        return copy;
+        return with(copy -> copy.superDigest = digest);
     }
 
     /**
@@ -79,22 +79,18 @@ public final class GatewayConfig
      */
     public GatewayConfig withTls(final PemFiles files)
     {
-        final GatewayConfig copy = copy();
-        copy.tls = files;
-        return copy;
+        return with(copy -> copy.tls = files);
     }
 
     /**
      * Enables the read-only HTTP commands of ZooKeeper's admin server. Anyone who can reach the address can run the
      * commands that {@link #withAllowedWords} allows.
      *
-     * @param listens the address, where port 0 selects a free port; null, the default, for no admin server.
+     * @param adminAddress the address, where port 0 selects a free port; null, the default, for no admin server.
      */
-    public GatewayConfig withAdmin(final InetSocketAddress listens)
+    public GatewayConfig withAdmin(final InetSocketAddress adminAddress)
     {
-        final GatewayConfig copy = copy();
-        copy.admin = listens;
-        return copy;
+        return with(copy -> copy.admin = adminAddress);
     }
 
     /**
@@ -111,14 +107,12 @@ public final class GatewayConfig
             throw new ConfigException("the maximum session timeout must be from 4 seconds to 24 days, but is " +
                 timeout.toSeconds() + " seconds");
         }
-        final GatewayConfig copy = copy();
-        copy.maxTimeoutMs = (int)timeout.toMillis();
-        return copy;
+        return with(copy -> copy.maxTimeoutMs = (int)timeout.toMillis());
     }
 
     /**
      * Restricts the four-letter words, like ZooKeeper's {@code 4lw.commands.whitelist}, and the corresponding commands
-     * of the admin server. Whatever the list allows, no answer names a path that ACLs hide from the caller.
+     * of the admin server. Responses never include a path that ACLs hide from the caller.
      *
      * @param words such as {@code ruok} and {@code mntr}; {@code *}, the default, allows all. As in ZooKeeper,
      *              {@code srvr} is always allowed.
@@ -126,9 +120,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withAllowedWords(final Collection<String> words)
     {
-        final GatewayConfig copy = copy();
-        copy.allowedWords = AllowedWords.of(words);
-        return copy;
+        return with(copy -> copy.allowedWords = AllowedWords.of(words));
     }
 
     /**
@@ -145,17 +137,13 @@ public final class GatewayConfig
             throw new ConfigException("the container check interval must be between 10 ms and 60 s, but is " +
                 interval.toMillis() + " ms");
         }
-        final GatewayConfig copy = copy();
-        copy.containerCheckInterval = interval;
-        return copy;
+        return with(copy -> copy.containerCheckInterval = interval);
     }
 
     /** For tests: sets the clock that decides whether the members have been silent for too long. */
     GatewayConfig withClock(final NanoClock newClock)
     {
-        final GatewayConfig copy = copy();
-        copy.clock = newClock;
-        return copy;
+        return with(copy -> copy.clock = newClock);
     }
 
     int maxTimeoutMs()

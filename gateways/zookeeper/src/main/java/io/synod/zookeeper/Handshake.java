@@ -10,8 +10,8 @@ import io.synod.tree.TreeRequest;
  * @param lastZxid    the newest transaction that the client has seen.
  * @param timeoutMs   the negotiated session timeout.
  * @param session     0 for a new session.
- * @param password    the one that the client presented, or a new one for a new session.
- * @param hasReadOnly whether the request has the last field, which old clients neither send nor expect.
+ * @param password the password that the client presented, or a new password for a new session.
+ * @param hasReadOnly whether the request has the trailing read-only flag, which old clients neither send nor expect.
  * @param sinceNs     when the gateway started to handle the request.
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
@@ -34,7 +34,10 @@ record Handshake(long lastZxid, int timeoutMs, long session, byte[] password, bo
         return session != 0;
     }
 
-    /** Returns the command that opens the session, or that resumes it unless it has moved after {@code knownStep}. */
+    /**
+     * Returns the command that opens or resumes the session. Resuming fails if another connection has taken the session
+     * after the tree update with the number {@code knownStep}.
+     */
     byte[] command(final TreeRequest.Origin origin, final long knownStep, final Upgrade upgrade)
     {
         final byte[] verifier = SessionPasswords.verifierOf(password);

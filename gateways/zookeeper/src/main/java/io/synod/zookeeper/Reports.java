@@ -19,10 +19,10 @@ import io.synod.tree.TreeView;
  */
 final class Reports
 {
-    /** The ZooKeeper version that tools compare, followed by Synod's. */
+    /** The reported version: the ZooKeeper version that tools check, followed by Synod's version. */
     static final String RELEASE = "3.9.6-synod-" + Release.NAME;
 
-    /** ZooKeeper's text, which health checks match. */
+    /** The error of a server that is not serving. Health checks match this text of ZooKeeper's. */
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
     /**
@@ -44,22 +44,7 @@ final class Reports
         }
     }
 
-    private final List<Report> all = List.of(
-        new Report("configuration config conf", caller -> configuration()),
-        new Report("connections cons", caller -> connections()),
-        new Report("dirs", caller -> directories()),
-        new Report("dump", caller -> Map.of("session_id_to_ephemeral_paths", withTextKeys(ephemerals(caller)))),
-        new Report("environment env envi", caller -> environment()),
-        new Report("is_read_only isro", caller -> Map.of("read_only", false)),
-        new Report("leader lead", caller -> leader()),
-        new Report("monitor mntr", caller -> monitor()),
-        new Report("ruok", caller -> Map.of()),
-        new Report("server_stats srvr", caller -> server()),
-        new Report("stats stat", caller -> serverAndConnections()),
-        new Report("watch_summary wchs", caller -> watchSummary()),
-        new Report("watches wchc", caller -> Map.of("session_id_to_watched_paths", withTextKeys(watchedPaths(caller)))),
-        new Report("watches_by_path wchp", caller -> Map.of("path_to_session_ids", watchingSessions(caller))));
-
+    private final List<Report> all;
     private final Clients clients;
     private final ServerFacts facts;
     private final boolean isEncrypted;
@@ -72,10 +57,26 @@ final class Reports
         this.facts = facts;
         isEncrypted = config.tls() != null;
         allowed = config.allowedWords();
+        all = List.of(
+            new Report("configuration config conf", caller -> configuration()),
+            new Report("connections cons", caller -> connections(Connection::figures)),
+            new Report("dirs", caller -> facts.directories()),
+            new Report("dump", caller -> Map.of("session_id_to_ephemeral_paths", withTextKeys(ephemerals(caller)))),
+            new Report("environment env envi", caller -> environment()),
+            new Report("is_read_only isro", caller -> Map.of("read_only", false)),
+            new Report("leader lead", caller -> facts.leader()),
+            new Report("monitor mntr", caller -> monitor()),
+            new Report("ruok", caller -> Map.of()),
+            new Report("server_stats srvr", caller -> server()),
+            new Report("stats stat", caller -> serverAndConnections()),
+            new Report("watch_summary wchs", caller -> watchSummary()),
+            new Report("watches wchc",
+                caller -> Map.of("session_id_to_watched_paths", withTextKeys(watchedPaths(caller)))),
+            new Report("watches_by_path wchp", caller -> Map.of("path_to_session_ids", watchingSessions(caller))));
     }
 
     /** Sets the client port, once it is bound. */
-    void listensAt(final int newPort)
+    void setPort(final int newPort)
     {
         port = newPort;
     }
@@ -94,8 +95,8 @@ final class Reports
     /** Runs a command of the admin server. The answer has the command's name, and an error that is null on success. */
     Map<String, Object> answer(final String name, final List<Identity> caller)
     {
-        clients.line().catchUp();
-        clients.onRest();
+        clients.treeChannel().catchUp();
+        clients.onBatchEnd();
         final Map<String, Object> answer = new LinkedHashMap<>();
         final Report report = all.stream().filter(next -> next.names().contains(name)).findFirst().orElse(null);
         final String error = report == null ? "Unknown command: " + name : refusalOf(report.word());
@@ -108,7 +109,7 @@ final class Reports
         return answer;
     }
 
-    /** Null if the command may run. */
+    /** Returns the error text if the command with this four-letter word is refused, or null if it may run. */
     private String refusalOf(final String word)
     {
         if (allowed.refuses(word))
@@ -123,29 +124,9 @@ final class Reports
         return facts.configuration(port);
     }
 
-    /** Empty for a cluster of one member. */
-    String memberList()
+    private Map<String, Object> connections(final Function<Connection, Map<String, Object>> figures)
     {
-        return facts.memberList();
-    }
-
-    Map<String, Object> directories()
-    {
-        return facts.directories();
-    }
-
-    private Map<String, Object> leader()
-    {
-        return facts.leader();
-    }
-
-    private Map<String, Object> connections()
-    {
-        return byEncryption(clients.all().stream().map(Connection::figures).toList());
-    }
-
-    private Map<String, Object> byEncryption(final List<Map<String, Object>> connections)
-    {
+        final List<Map<String, Object>> connections = clients.all().stream().map(figures).toList();
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("connections", isEncrypted ? List.of() : connections);
         answer.put("secure_connections", isEncrypted ? connections : List.of());
@@ -161,7 +142,7 @@ final class Reports
 
     private boolean isVisible(final String path, final List<Identity> caller)
     {
-        final TreeView view = clients.line().view();
+        final TreeView view = clients.treeChannel().view();
         return view != null && view.isVisible(path, caller);
     }
 
@@ -182,7 +163,7 @@ final class Reports
     Map<Long, List<String>> ephemerals(final List<Identity> caller)
     {
         final Map<Long, List<String>> answer = new LinkedHashMap<>();
-        final TreeView view = clients.line().view();
+        final TreeView view = clients.treeChannel().view();
         if (view != null)
         {
             view.ephemerals().forEach((session, paths) -> putVisible(answer, session, paths, caller));
@@ -204,7 +185,7 @@ final class Reports
     Map<String, Object> monitor()
     {
         final ServerCounts counts = clients.counts();
-        final TreeView view = clients.line().view();
+        final TreeView view = clients.treeChannel().view();
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("version", RELEASE);
         answer.put("server_state", facts.role());
@@ -215,7 +196,7 @@ final class Reports
         answer.put("packets_received", counts.received());
         answer.put("packets_sent", counts.sent());
         answer.put("num_alive_connections", clients.all().size());
-        answer.put("outstanding_requests", clients.line().waiting());
+        answer.put("outstanding_requests", clients.treeChannel().waiting());
         answer.put("watch_count", clients.watches().size());
         answer.put("uptime", facts.uptimeMs());
         if (view != null)
@@ -231,7 +212,7 @@ final class Reports
     Map<String, Object> serverStats()
     {
         final ServerCounts counts = clients.counts();
-        final TreeView view = clients.line().view();
+        final TreeView view = clients.treeChannel().view();
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("min_latency", counts.minLatency());
         answer.put("avg_latency", counts.averageLatency());
@@ -239,7 +220,7 @@ final class Reports
         answer.put("packets_received", counts.received());
         answer.put("packets_sent", counts.sent());
         answer.put("num_alive_client_connections", clients.all().size());
-        answer.put("outstanding_requests", clients.line().waiting());
+        answer.put("outstanding_requests", clients.treeChannel().waiting());
         answer.put("last_processed_zxid", view == null ? 0 : view.zxid());
         answer.put("server_state", facts.role());
         answer.put("uptime", facts.uptimeMs());
@@ -259,13 +240,13 @@ final class Reports
     private Map<String, Object> serverAndConnections()
     {
         final Map<String, Object> answer = server();
-        answer.putAll(byEncryption(clients.all().stream().map(Connection::traffic).toList()));
+        answer.putAll(connections(Connection::traffic));
         return answer;
     }
 
     long nodeCount()
     {
-        final TreeView view = clients.line().view();
+        final TreeView view = clients.treeChannel().view();
         return view == null ? 0 : view.nodeCount();
     }
 
@@ -297,7 +278,7 @@ final class Reports
         {
             if (isVisible(path, caller))
             {
-                answer.put(path, watchers.stream().map(Watcher::session).sorted().toList());
+                answer.put(path, watchers.stream().map(Connection::session).sorted().toList());
             }
         });
         return answer;

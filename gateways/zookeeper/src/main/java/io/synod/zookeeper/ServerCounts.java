@@ -49,7 +49,7 @@ final class ServerCounts
         return sent;
     }
 
-    /** In milliseconds, like the minimum and the maximum. */
+    /** The average latency in milliseconds, which is also the unit of the minimum and the maximum. */
     double averageLatency()
     {
         return answers == 0 ? 0 : latencyNs / 1e6 / answers;

@@ -21,35 +21,33 @@ import io.synod.tree.TreeRequest.Origin;
 import io.synod.tree.TreeView;
 
 /**
- * Sends commands to the tree, and receives every step that the local member applies. A command is complete once its
- * step has been seen here, which implies all earlier steps. Everything runs on the connection thread, except the
- * {@link TreeFollower} methods, which the member calls.
+ * Sends commands to the replicated tree, and receives every <em>step</em>: the update of the tree by one command that
+ * the local member has applied. A command is complete once its step has been processed here, after all earlier steps.
+ * Everything runs on the connection thread, except the {@link TreeFollower} methods, which the member calls.
  */
 final class TreeChannel implements TreeFollower
 {
     interface Listener
     {
-        /** Called for each step, before the step's {@link Waiter}. */
+        /** Called for each step, before the callback of the step's command. */
         void onStep(Applied step);
 
-        /** Steps were missed, because the tree was replaced. */
+        /** Called when steps were missed, because the tree was replaced, as by a snapshot. */
         void onReplaced();
 
         /** Called when all available steps have been delivered. */
-        void onRest();
+        void onBatchEnd();
 
-        /** A command was decided or lost, so there may be capacity for another. */
-        void onRoom();
+        /** Called when a command was decided or lost, so that there may be capacity for another. */
+        void onCapacity();
     }
 
-    /** Receives the step of a command, or null if the outcome is unknown. */
-    interface Waiter extends Consumer<Applied>
-    {
-    }
-
-    /** The maximum number of queued steps. It is limited because each keeps an old version of the tree in memory. */
+    /** The connection thread is woken after this many steps, because each retains an old version of the tree. */
     private static final int MAX_UNSEEN = 64;
-    /** Well below the 4,096 commands at which the log blocks the sender, because a few commands ignore this limit. */
+    /**
+     * The limit on undecided commands. The log blocks its caller at 4,096; the margin is for the few commands that
+     * ignore this limit.
+     */
     static final int MAX_PENDING = 3_000;
     static final int MAX_PENDING_BYTES = 16 << 20;
 
@@ -57,10 +55,10 @@ final class TreeChannel implements TreeFollower
     private final Executor loop;
     private final Listener listener;
     private final long sender = new SecureRandom().nextLong();
-    private final Long2ObjectHashMap<Waiter> waiters = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Consumer<Applied>> waiters = new Long2ObjectHashMap<>();
     /** The steps that have not been processed yet. An empty element means that steps were missed. */
     private final Queue<Optional<Applied>> steps = new ConcurrentLinkedQueue<>();
-    private final AtomicBoolean isDue = new AtomicBoolean();
+    private final AtomicBoolean isWakeUpPending = new AtomicBoolean();
     private volatile boolean isWatching;
     /** The steps queued since the connection thread was last woken. Only the applying thread uses this. */
     private int unseen;
@@ -88,14 +86,17 @@ final class TreeChannel implements TreeFollower
         return waiters.size();
     }
 
-    /** Whether further commands have to wait for {@link Listener#onRoom}. */
+    /** Whether further commands have to wait for {@link Listener#onCapacity}. */
     boolean isFull()
     {
         return pending >= MAX_PENDING || pendingBytes >= MAX_PENDING_BYTES;
     }
 
-    /** Sends a command. Commands are applied in the order of the calls. */
-    void send(final Function<Origin, byte[]> command, final Waiter waiter)
+    /**
+     * Sends a command, and passes its step to {@code waiter}, or null if the outcome is unknown. Commands are applied
+     * in the order of the calls.
+     */
+    void send(final Function<Origin, byte[]> command, final Consumer<Applied> waiter)
     {
         final Origin origin = new Origin(sender, ++number);
         waiters.put(origin.number(), waiter);
@@ -114,7 +115,7 @@ final class TreeChannel implements TreeFollower
         submit(command.apply(new Origin(sender, ++number)), isKnown -> done.run());
     }
 
-    /** Passes true to {@code onEnd} if the command was decided. After false, it may still be applied. */
+    /** Submits a command, and passes true to {@code onEnd} if it was decided. After false, it may still be applied. */
     @SuppressWarnings("FutureReturnValueIgnored") // The callback handles both outcomes.
     private void submit(final byte[] command, final Consumer<Boolean> onEnd)
     {
@@ -129,7 +130,7 @@ final class TreeChannel implements TreeFollower
                 pending--;
                 pendingBytes -= length;
                 onEnd.accept(thrown == null);
-                listener.onRoom();
+                listener.onCapacity();
             }));
         }
         catch (final InterruptedException ex)
@@ -146,7 +147,7 @@ final class TreeChannel implements TreeFollower
 
     private void giveUp(final long lost)
     {
-        final Waiter waiter = waiters.remove(lost);
+        final Consumer<Applied> waiter = waiters.remove(lost);
         if (waiter != null)
         {
             waiter.accept(null);
@@ -171,7 +172,7 @@ final class TreeChannel implements TreeFollower
         if (isAwaited(step) || ++unseen == MAX_UNSEEN)
         {
             unseen = 0;
-            if (!isDue.get() && isDue.compareAndSet(false, true))
+            if (!isWakeUpPending.get() && isWakeUpPending.compareAndSet(false, true))
             {
                 execute(this::work);
             }
@@ -217,13 +218,13 @@ final class TreeChannel implements TreeFollower
 
     private void work()
     {
-        isDue.set(false);
+        isWakeUpPending.set(false);
         catchUp();
-        listener.onRest();
+        listener.onBatchEnd();
     }
 
     /**
-     * Processes all queued steps. Call this before responding to a client, which may know of them from another server.
+     * Processes all queued steps. Call this before responding to a client, which may have seen them on another server.
      */
     void catchUp()
     {
@@ -246,7 +247,7 @@ final class TreeChannel implements TreeFollower
         listener.onStep(step);
         if (step.origin() != null && step.origin().sender() == sender)
         {
-            final Waiter waiter = waiters.remove(step.origin().number());
+            final Consumer<Applied> waiter = waiters.remove(step.origin().number());
             if (waiter != null)
             {
                 waiter.accept(step);

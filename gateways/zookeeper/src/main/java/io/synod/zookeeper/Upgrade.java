@@ -3,7 +3,7 @@ package io.synod.zookeeper;
 
 import io.synod.tree.TreeRequest;
 
-/** What a gateway knows about members of release 0.0.3, which apply some newer commands differently. */
+/** The state of a rolling upgrade from release 0.0.3, whose members apply some newer commands differently. */
 enum Upgrade
 {
     /** Some member has not been heard from since startup. */

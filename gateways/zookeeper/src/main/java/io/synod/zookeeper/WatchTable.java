@@ -11,7 +11,10 @@ import java.util.function.BiConsumer;
 
 import io.synod.tree.Acl;
 
-/** The watchers of each path. A watcher may watch one path in several modes, which are bits of a mask. */
+/**
+ * The watchers of each path, which are client connections. A watcher may watch one path in several modes, which are
+ * bits of a mask.
+ */
 final class WatchTable
 {
     /** The watch ends with its first event. */
@@ -20,42 +23,43 @@ final class WatchTable
     /** A persistent watch that also covers all descendants. */
     static final int RECURSIVE = 4;
 
-    private final Map<String, Map<Watcher, Integer>> byPath = new HashMap<>();
-    private final Map<Watcher, Set<String>> paths = new HashMap<>();
+    private final Map<String, Map<Connection, Integer>> byPath = new HashMap<>();
+    private final Map<Connection, Set<String>> paths = new HashMap<>();
     private int recursive;
 
-    void add(final String path, final Watcher watcher, final int way)
+    void add(final String path, final Connection watcher, final int mode)
     {
-        final Map<Watcher, Integer> watchers = byPath.computeIfAbsent(path, key -> new LinkedHashMap<>());
+        final Map<Connection, Integer> watchers = byPath.computeIfAbsent(path, key -> new LinkedHashMap<>());
         final int before = watchers.getOrDefault(watcher, 0);
-        set(path, watchers, watcher, before | way);
+        set(path, watchers, watcher, before | mode);
         paths.computeIfAbsent(watcher, key -> new HashSet<>()).add(path);
     }
 
-    private void set(final String path, final Map<Watcher, Integer> watchers, final Watcher watcher, final int ways)
+    private void set(final String path, final Map<Connection, Integer> watchers, final Connection watcher,
+        final int modes)
     {
-        final Integer before = ways == 0 ? watchers.remove(watcher) : watchers.put(watcher, ways);
-        recursive += (ways & RECURSIVE) / RECURSIVE - ((before == null ? 0 : before) & RECURSIVE) / RECURSIVE;
+        final Integer before = modes == 0 ? watchers.remove(watcher) : watchers.put(watcher, modes);
+        recursive += (modes & RECURSIVE) / RECURSIVE - ((before == null ? 0 : before) & RECURSIVE) / RECURSIVE;
         if (watchers.isEmpty())
         {
             byPath.remove(path);
         }
     }
 
-    boolean has(final String path, final Watcher watcher, final int ways)
+    boolean has(final String path, final Connection watcher, final int modes)
     {
-        return (waysOf(path, watcher) & ways) != 0;
+        return (modesOf(path, watcher) & modes) != 0;
     }
 
-    private int waysOf(final String path, final Watcher watcher)
+    private int modesOf(final String path, final Connection watcher)
     {
         return byPath.getOrDefault(path, Map.of()).getOrDefault(watcher, 0);
     }
 
-    void remove(final String path, final Watcher watcher, final int ways)
+    void remove(final String path, final Connection watcher, final int modes)
     {
-        final int left = waysOf(path, watcher) & ~ways;
-        final Map<Watcher, Integer> watchers = byPath.get(path);
+        final int left = modesOf(path, watcher) & ~modes;
+        final Map<Connection, Integer> watchers = byPath.get(path);
         if (watchers != null)
         {
             set(path, watchers, watcher, left);
@@ -66,7 +70,7 @@ final class WatchTable
         }
     }
 
-    private void forget(final Watcher watcher, final String path)
+    private void forget(final Connection watcher, final String path)
     {
         final Set<String> watched = paths.get(watcher);
         if (watched != null && watched.remove(path) && watched.isEmpty())
@@ -75,7 +79,7 @@ final class WatchTable
         }
     }
 
-    void removeAll(final Watcher watcher)
+    void removeAll(final Connection watcher)
     {
         for (final String path : List.copyOf(paths.getOrDefault(watcher, Set.of())))
         {
@@ -84,25 +88,26 @@ final class WatchTable
     }
 
     /** Notifies the watchers of a path that are not in {@code notified} yet, and adds them to it. */
-    void trigger(final int type, final String path, final long zxid, final List<Acl> acl, final Set<Watcher> notified)
+    void trigger(final int type, final String path, final long zxid, final List<Acl> acl,
+        final Set<Connection> notified)
     {
-        final Set<Watcher> next = new HashSet<>(byPath.getOrDefault(path, Map.of()).keySet());
-        for (final Watcher watcher : next)
+        final Set<Connection> next = new HashSet<>(byPath.getOrDefault(path, Map.of()).keySet());
+        for (final Connection watcher : next)
         {
             remove(path, watcher, ONCE);
         }
         for (int slash = path.lastIndexOf('/'); recursive > 0 && slash >= 0 && path.length() > 1;
             slash = slash == 0 ? -1 : path.lastIndexOf('/', slash - 1))
         {
-            byPath.getOrDefault(slash == 0 ? "/" : path.substring(0, slash), Map.of()).forEach((watcher, ways) ->
+            byPath.getOrDefault(slash == 0 ? "/" : path.substring(0, slash), Map.of()).forEach((watcher, modes) ->
             {
-                if ((ways & RECURSIVE) != 0)
+                if ((modes & RECURSIVE) != 0)
                 {
                     next.add(watcher);
                 }
             });
         }
-        for (final Watcher watcher : next)
+        for (final Connection watcher : next)
         {
             if (notified.add(watcher))
             {
@@ -111,12 +116,12 @@ final class WatchTable
         }
     }
 
-    void forEachPath(final BiConsumer<String, Set<Watcher>> visitor)
+    void forEachPath(final BiConsumer<String, Set<Connection>> visitor)
     {
         byPath.forEach((path, watchers) -> visitor.accept(path, watchers.keySet()));
     }
 
-    void forEachWatcher(final BiConsumer<Watcher, Set<String>> visitor)
+    void forEachWatcher(final BiConsumer<Connection, Set<String>> visitor)
     {
         paths.forEach(visitor);
     }

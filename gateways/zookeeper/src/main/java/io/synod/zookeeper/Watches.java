@@ -24,29 +24,29 @@ final class Watches
     private static final int ANY = 3;
     private static final int PERSISTENT = 4;
     private static final int RECURSIVE = 5;
-    private static final int ALL_WAYS = WatchTable.ONCE | WatchTable.PERSISTENT | WatchTable.RECURSIVE;
+    private static final int ALL_MODES = WatchTable.ONCE | WatchTable.PERSISTENT | WatchTable.RECURSIVE;
 
     private final WatchTable data = new WatchTable();
     private final WatchTable children = new WatchTable();
 
-    void watchData(final String path, final Watcher watcher)
+    void watchData(final String path, final Connection watcher)
     {
         data.add(path, watcher, WatchTable.ONCE);
     }
 
-    void watchChildren(final String path, final Watcher watcher)
+    void watchChildren(final String path, final Connection watcher)
     {
         children.add(path, watcher, WatchTable.ONCE);
     }
 
-    void watchAlways(final String path, final Watcher watcher)
+    void watchPersistently(final String path, final Connection watcher)
     {
         data.add(path, watcher, WatchTable.PERSISTENT);
         children.add(path, watcher, WatchTable.PERSISTENT);
     }
 
     /** Adds a recursive watch. It gets each descendant's own events, and no child events. */
-    void watchAlwaysBelow(final String path, final Watcher watcher)
+    void watchRecursively(final String path, final Connection watcher)
     {
         data.add(path, watcher, WatchTable.RECURSIVE);
     }
@@ -57,7 +57,7 @@ final class Watches
         {
             return;
         }
-        final Set<Watcher> notified = new HashSet<>();
+        final Set<Connection> notified = new HashSet<>();
         switch (change.kind())
         {
             case CREATED -> data.trigger(CREATED, change.path(), change.zxid(), change.acl(), notified);
@@ -75,51 +75,51 @@ final class Watches
         }
     }
 
-    void remove(final String path, final int kind, final Watcher watcher)
+    void remove(final String path, final int kind, final Connection watcher)
     {
         check(path, kind, watcher);
         if (kind != OF_CHILDREN)
         {
-            data.remove(path, watcher, waysOf(kind));
+            data.remove(path, watcher, modesOf(kind));
         }
         if (kind != OF_DATA)
         {
-            children.remove(path, watcher, waysOf(kind));
+            children.remove(path, watcher, modesOf(kind));
         }
     }
 
     /** Throws a {@link RequestError} if the watcher has no watch of this type. */
-    void check(final String path, final int kind, final Watcher watcher)
+    void check(final String path, final int kind, final Connection watcher)
     {
-        final int ways = waysOf(kind);
-        final boolean has = kind != OF_CHILDREN && data.has(path, watcher, ways) ||
-            kind != OF_DATA && children.has(path, watcher, ways);
+        final int modes = modesOf(kind);
+        final boolean has = kind != OF_CHILDREN && data.has(path, watcher, modes) ||
+            kind != OF_DATA && children.has(path, watcher, modes);
         if (!has)
         {
             throw new RequestError(RequestError.NO_WATCHER);
         }
     }
 
-    private static int waysOf(final int kind)
+    private static int modesOf(final int kind)
     {
         return switch (kind)
         {
             case OF_CHILDREN, OF_DATA -> WatchTable.ONCE;
-            case ANY -> ALL_WAYS;
+            case ANY -> ALL_MODES;
             case PERSISTENT -> WatchTable.PERSISTENT;
             case RECURSIVE -> WatchTable.RECURSIVE;
             default -> throw new RequestError(RequestError.MARSHALLING_ERROR);
         };
     }
 
-    void removeAll(final Watcher watcher)
+    void removeAll(final Connection watcher)
     {
         data.removeAll(watcher);
         children.removeAll(watcher);
     }
 
     /** Restores the watches of a reconnected client, and sends it the events that it has missed. */
-    void resume(final Watcher watcher, final MissedWatches missed, final TreeView view)
+    void resume(final Connection watcher, final MissedWatches missed, final TreeView view)
     {
         for (final String path : missed.data())
         {
@@ -157,11 +157,11 @@ final class Watches
                 notifyMissed(watcher, node == null ? DELETED : CHILDREN_CHANGED, path, node);
             }
         }
-        missed.persistent().forEach(path -> watchAlways(path, watcher));
-        missed.recursive().forEach(path -> watchAlwaysBelow(path, watcher));
+        missed.persistent().forEach(path -> watchPersistently(path, watcher));
+        missed.recursive().forEach(path -> watchRecursively(path, watcher));
     }
 
-    private static void notifyMissed(final Watcher watcher, final int type, final String path, final Znode node)
+    private static void notifyMissed(final Connection watcher, final int type, final String path, final Znode node)
     {
         watcher.onEvent(type, path, -1, node == null ? List.<Acl>of() : node.acl());
     }

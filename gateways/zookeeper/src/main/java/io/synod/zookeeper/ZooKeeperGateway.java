@@ -53,7 +53,7 @@ import io.synod.tree.TreeView;
  */
 public final class ZooKeeperGateway implements AutoCloseable
 {
-    /** A request of up to 1 MiB, plus what the tree's command adds to it. */
+    /** The longest command: a ZooKeeper request of up to 1 MiB, plus the fields that the gateway adds to it. */
     private static final int MAX_COMMAND_BYTES = 1600 << 10;
     private static final int HEAD_BYTES = 4 << 10;
     static final int BACKLOG = 1_024;
@@ -66,7 +66,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     private final ServerFacts facts;
     private final Reports reports;
     private final Supplier<CompletableFuture<Void>> status;
-    /** Stops following the tree. */
+    /** Closing this stops the delivery of tree updates to the gateway. */
     private final AutoCloseable unfollow;
     private final AutoCloseable ownLog;
     private Channel server;
@@ -83,7 +83,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         status = () -> statusOf(node);
         unfollow = () -> tree.follow(null);
         ownLog = log;
-        tree.follow(clients.line());
+        tree.follow(clients.treeChannel());
     }
 
     private ZooKeeperGateway(final GatewayConfig config, final SynodClient members)
@@ -96,7 +96,7 @@ public final class ZooKeeperGateway implements AutoCloseable
         status = copy::found;
         unfollow = copy;
         ownLog = null;
-        copy.start(clients.line());
+        copy.start(clients.treeChannel());
     }
 
     /**
@@ -110,7 +110,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Raises a member's request size limit so that it accepts ZooKeeper's largest requests, which hold 1 MiB.
+     * Raises a member's request size limit so that it accepts ZooKeeper's largest requests, of 1 MiB.
      *
      * @param config the configuration of a member that has not started yet.
      */
@@ -167,7 +167,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     {
         final Supplier<SslContext> tls =
             config.tls() == null ? null : new CurrentTls(config.tls(), UnaryOperator.identity());
-        final FourLetterWords words = new FourLetterWords(clients, reports, config.allowedWords());
+        final FourLetterWords words = new FourLetterWords(clients, reports, facts, config.allowedWords());
         final var bound = new ServerBootstrap().group(threads.loops()).channel(ConnectionThreads.channelType())
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -188,7 +188,7 @@ public final class ZooKeeperGateway implements AutoCloseable
             throw bound.cause() instanceof IOException ex ? ex : new IOException(bound.cause());
         }
         server = bound.channel();
-        reports.listensAt(port());
+        reports.setPort(port());
         final var unused =
             loop.scheduleWithFixedDelay(this::updateMembers, Clients.TOUCH_MS, Clients.TOUCH_MS, TimeUnit.MILLISECONDS);
         if (!config.containerCheckInterval().equals(GatewayConfig.DEFAULT_CONTAINER_CHECK))
@@ -220,11 +220,11 @@ public final class ZooKeeperGateway implements AutoCloseable
     private void updateMembers()
     {
         clients.touch();
-        final TreeView view = clients.line().view();
-        if (view != null && !clients.line().isFull() && facts.role().equals("leader") &&
+        final TreeView view = clients.treeChannel().view();
+        if (view != null && !clients.treeChannel().isFull() && facts.role().equals("leader") &&
             !TreeRequest.isShown(facts.memberList(), view))
         {
-            clients.line().report(origin -> TreeRequest.members(origin, facts.memberList()), () ->
+            clients.treeChannel().report(origin -> TreeRequest.members(origin, facts.memberList()), () ->
             {
                 // If the command is lost, the next call sends it again.
             });

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Serves ZooKeeper clients from a {@link io.synod.tree.TreeMachine}: the protocol, sessions and watches. One thread
- * handles all connections. It receives the steps of the local tree in order, and answers reads from the tree after the
- * last step.
+ * handles all connections. It receives the updates of the local tree (<em>steps</em>) in order, and answers reads from
+ * the tree as of the last step.
  *
  * <pre>
  *   ZooKeeperGateway --&gt; ConnectionHandler --frames--&gt; Connection     a client: its requests, in their order

@@ -67,7 +67,7 @@ class ConnectionTest
     ConnectionTest()
     {
         machine.onStart(new SimMember.NoTimers());
-        machine.follow(clients.line());
+        machine.follow(clients.treeChannel());
     }
 
     @AfterEach
@@ -257,7 +257,7 @@ class ConnectionTest
 
     private void assertClosedInTime(final SimConnection connection)
     {
-        pass(Connection.PATIENCE_SECONDS - 1);
+        pass(Connection.TIMEOUT_SECONDS - 1);
         assertTrue(connection.isOpen());
         pass(1);
         assertFalse(connection.isOpen());

@@ -377,7 +377,7 @@ final class SimClient
                     checkRead(call, view, node, in);
                 }
             }
-            case OpCode.ADD_WATCH -> watches.watchAlways(call.path, call.isWatching);
+            case OpCode.ADD_WATCH -> watches.watchPersistently(call.path, call.isWatching);
             case OpCode.REMOVE_WATCHES -> SimTree.check(
                 error == (watches.remove(call.path) ? TreeError.OK : RequestError.NO_WATCHER), () -> "error " + call);
             case OpCode.SYNC -> SimTree.check(zxid >= call.knownZxid, () -> "sync has not waited");

@@ -169,7 +169,7 @@ final class SimWatches
         at.add(path);
     }
 
-    void watchAlways(final String path, final boolean isRecursive)
+    void watchPersistently(final String path, final boolean isRecursive)
     {
         (isRecursive ? own.recursive : own.persistent).add(path);
         (isRecursive ? asked.recursive : asked.persistent).add(path);

@@ -22,7 +22,7 @@ class TreeChannelTest
 {
     private final List<CompletableFuture<Void>> sent = new ArrayList<>();
     private final List<String> seen = new ArrayList<>();
-    private final TreeChannel line = new TreeChannel(new SilentLog(), Runnable::run, new NoListener());
+    private final TreeChannel channel = new TreeChannel(new SilentLog(), Runnable::run, new NoListener());
 
     /** Takes commands, and lets the test say what becomes of them. */
     private final class SilentLog extends PartialLog
@@ -50,13 +50,13 @@ class TreeChannelTest
         }
 
         @Override
-        public void onRest()
+        public void onBatchEnd()
         {
             // Nothing is written here.
         }
 
         @Override
-        public void onRoom()
+        public void onCapacity()
         {
             // Nobody waits for it.
         }
@@ -118,7 +118,7 @@ class TreeChannelTest
             new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null),
                 new ClusterHealth(() -> true, () -> true, () -> 0));
         final TreeMachine machine = new TreeMachine();
-        machine.follow(clients.line());
+        machine.follow(clients.treeChannel());
         final SimTree tree = new SimTree();
         tree.append(TreeRequest.hello(new TreeRequest.Origin(1, 1)), 1);
         tree.apply(0, machine);
@@ -126,17 +126,17 @@ class TreeChannelTest
         connection.send(new RecordWriter().writeInt(0).writeLong(0).writeInt(10_000).writeLong(0)
             .writeBytes(new byte[16]));
         connection.deliver();
-        assertEquals(1, clients.line().view().step());
+        assertEquals(1, clients.treeChannel().view().step());
     }
 
     @Test
     void whatMakesNoStepIsDoneWhenTheMembersHaveIt()
     {
-        line.report(origin -> TreeRequest.touch(origin, List.of(1L)), () -> seen.add("heard"));
+        channel.report(origin -> TreeRequest.touch(origin, List.of(1L)), () -> seen.add("heard"));
         assertEquals(List.of(), seen);
         sent.get(0).complete(null);
         assertEquals(List.of("heard"), seen);
-        line.report(origin -> TreeRequest.touch(origin, List.of(1L)), () -> seen.add("lost"));
+        channel.report(origin -> TreeRequest.touch(origin, List.of(1L)), () -> seen.add("lost"));
         sent.get(1).completeExceptionally(new IllegalStateException("closed"));
         assertEquals(List.of("heard", "lost"), seen);
     }
@@ -144,13 +144,13 @@ class TreeChannelTest
     @Test
     void aChangeWaitsForItsStepUnlessItIsLost()
     {
-        line.send(TreeRequest::hello, step -> seen.add("first " + step));
-        line.send(TreeRequest::hello, step -> seen.add("second " + step));
+        channel.send(TreeRequest::hello, step -> seen.add("first " + step));
+        channel.send(TreeRequest::hello, step -> seen.add("second " + step));
         sent.get(0).complete(null);
         assertEquals(List.of(), seen);
         sent.get(1).completeExceptionally(new IllegalStateException("unknown outcome"));
         assertEquals(List.of("second null"), seen);
-        line.onReplaced();
+        channel.onReplaced();
         assertEquals(List.of("second null", "first null"), seen);
     }
 }

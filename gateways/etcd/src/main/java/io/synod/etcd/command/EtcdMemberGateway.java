@@ -61,8 +61,8 @@ public final class EtcdMemberGateway implements MemberGateway
     }
 
     /**
-     * Hosts a tree as well as the store: other members may serve ZooKeeper clients, and all members must apply those
-     * commands. Until the tree is used, the store can use the whole heap.
+     * Returns a state machine with a ZooKeeper tree as well as the store: other members may serve ZooKeeper clients,
+     * and all members must apply those commands. Until the tree is used, the store can use the whole heap.
      */
     @Override
     public ReplicatedStateMachine newMachine()

@@ -57,7 +57,7 @@ import io.synod.tools.cli.ToolCommand;
     })
 final class ImportCommand extends ToolCommand implements Callable<Integer>
 {
-    private static final int MAX_UNDER_WAY = 200;
+    private static final int MAX_IN_FLIGHT = 200;
     private static final ByteString FIRST = ByteString.copyFrom(new byte[1]);
 
     @Parameters(paramLabel = "SNAPSHOT", description = "A file written by 'etcdctl snapshot save'.")
@@ -151,18 +151,18 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         hasCopied = true;
         found.leases().forEach((id, ttl) -> grant(id, ttl, channel));
         final KVFutureStub puts = KVGrpc.newFutureStub(channel);
-        final Deque<Future<PutResponse>> underWay = new ArrayDeque<>();
+        final Deque<Future<PutResponse>> inFlight = new ArrayDeque<>();
         for (final KeyValue key : found.keys())
         {
-            if (underWay.size() == MAX_UNDER_WAY)
+            if (inFlight.size() == MAX_IN_FLIGHT)
             {
-                await(underWay.remove());
+                await(inFlight.remove());
             }
-            // One put per key, because each lock waiter needs a distinct create revision.
-            underWay.add(puts.put(PutRequest.newBuilder().setKey(key.getKey()).setValue(key.getValue())
+            // One put per key, because lock waiters are ordered by their keys' create revisions, which must differ.
+            inFlight.add(puts.put(PutRequest.newBuilder().setKey(key.getKey()).setValue(key.getValue())
                 .setLease(key.getLease()).build()));
         }
-        underWay.forEach(ImportCommand::await);
+        inFlight.forEach(ImportCommand::await);
     }
 
     private static void await(final Future<PutResponse> put)

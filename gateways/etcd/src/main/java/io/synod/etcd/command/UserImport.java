@@ -80,8 +80,8 @@ record UserImport(Channel channel, String endpoint)
     }
 
     /**
-     * Detects a 0.0.3 gateway, which ignores hashes and would give every user the empty password. The probe adds a user
-     * with no name and an invalid hash: 0.0.3 rejects the name, and later releases reject the hash.
+     * Detects a gateway of Synod 0.0.3, which ignores hashes and would give every user the empty password. The probe
+     * adds a user with no name and an invalid hash: 0.0.3 rejects the name, and later releases reject the hash.
      */
     private void checkTakesHashes()
     {

@@ -13,10 +13,6 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptor;
-import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.netty.handler.codec.http.QueryStringDecoder;
 
@@ -24,10 +20,10 @@ import io.netty.handler.codec.http.QueryStringDecoder;
  * etcd's health endpoints, for load balancers and Kubernetes. {@code /health} and {@code /readyz} report whether this
  * gateway can serve clients, and {@code /livez} whether a restart might help.
  */
-final class HealthChecks
+record HealthChecks(Channel services, Supplier<CompletableFuture<Boolean>> isFull)
 {
     /** The timeout of a check. It is short, so that a caller that probes an isolated member soon tries another. */
-    private static final long SECONDS = 2;
+    private static final long TIMEOUT_SECONDS = 2;
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
     private static final String LOCAL_READ = "serializable_read";
@@ -37,27 +33,9 @@ final class HealthChecks
     private static final Map<String, List<String>> CHECKS =
         Map.of("/livez", List.of(LOCAL_READ), "/readyz", List.of(CORRUPTION, READ, LOCAL_READ));
 
-    private final Channel services;
-    private final Channel withLeader;
-    private final Supplier<CompletableFuture<Boolean>> isFull;
-
-    HealthChecks(final Channel services, final Supplier<CompletableFuture<Boolean>> isFull)
-    {
-        this.isFull = isFull;
-        this.services = services;
-        withLeader = ClientInterceptors.intercept(services, needsLeader());
-    }
-
     /** The outcome of a check, with its response body. */
     record Health(boolean isGood, boolean isJson, String text)
     {
-    }
-
-    private static ClientInterceptor needsLeader()
-    {
-        final Metadata headers = new Metadata();
-        headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
-        return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     /** Runs the checks for a request. Returns null if its path is not a health endpoint. */
@@ -98,7 +76,7 @@ final class HealthChecks
         // The alarm query needs a leader, so skip it if the caller has excluded the alarm.
         return excluded.contains(AlarmType.NOSPACE.name()) ? CompletableFuture.completedFuture(true) :
             isFull.get().handle((hasAlarm, ex) -> ex == null && !hasAlarm)
-                .completeOnTimeout(false, SECONDS, TimeUnit.SECONDS);
+                .completeOnTimeout(false, TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Tries a serializable read if {@code isLocal}, otherwise a linearizable one. */
@@ -106,8 +84,9 @@ final class HealthChecks
     {
         final CompletableFuture<Boolean> answered = new CompletableFuture<>();
         final RangeRequest request = RangeRequest.newBuilder().setKey(ANY_KEY).setSerializable(isLocal).build();
-        final KVGrpc.KVStub keys = KVGrpc.newStub(isLocal ? services : withLeader);
-        keys.withDeadlineAfter(SECONDS, TimeUnit.SECONDS).range(request, new StreamObserver<>()
+        final KVGrpc.KVStub keys = KVGrpc.newStub(
+            isLocal ? services : HttpCalls.withHeader(services, "hasleader", "true"));
+        keys.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS).range(request, new StreamObserver<>()
         {
             @Override
             public void onNext(final RangeResponse answer)

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -48,41 +49,32 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
 
-    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final Channel services;
-    private final Routes routes;
-    private final String version;
-    private final Supplier<CompletableFuture<String>> metrics;
+    /** What all connections of a gateway share. See {@link SharedPort} for the components. */
+    record Backend(
+        Channel services, Routes routes, String version, Supplier<CompletableFuture<String>> metrics,
+        HealthChecks health, Set<String> origins)
+    {
+    }
+
+    private final Backend backend;
     private final Set<ClientCallStreamObserver<Message>> calls = ConcurrentHashMap.newKeySet();
-    private final HealthChecks health;
-    private final Set<String> origins;
     private boolean isKeptAlive;
     /** The CORS origin to allow in the response; null if the request's origin is not allowed. */
     private String origin;
 
-    HttpCalls(
-        final Channel services,
-        final Routes routes,
-        final String version,
-        final Supplier<CompletableFuture<String>> metrics,
-        final HealthChecks health,
-        final Set<String> origins)
+    HttpCalls(final Backend backend)
     {
-        this.health = health;
-        this.origins = origins;
-        this.routes = routes;
-        this.metrics = metrics;
-        this.services = services;
-        this.version = version;
+        this.backend = backend;
     }
 
     @Override
     protected void channelRead0(final ChannelHandlerContext context, final FullHttpRequest request)
     {
         isKeptAlive = HttpUtil.isKeepAlive(request);
-        final String asking = request.headers().get(HttpHeaderNames.ORIGIN);
-        origin = origins.contains("*") ? "*" : asking != null && origins.contains(asking) ? asking : null;
+        final String requestOrigin = request.headers().get(HttpHeaderNames.ORIGIN);
+        origin = backend.origins.contains("*") ? "*" :
+            requestOrigin != null && backend.origins.contains(requestOrigin) ? requestOrigin : null;
         if (HttpMethod.OPTIONS.equals(request.method()))
         {
             answer(context, HttpResponseStatus.OK, TEXT, "");
@@ -92,11 +84,11 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         final String path = query.path();
         if ("/version".equals(path))
         {
-            answer(context, HttpResponseStatus.OK, JSON, "{\"etcdserver\":\"" + version + "\",\"etcdcluster\":\"" +
-                version.substring(0, version.lastIndexOf('.')) + ".0\"}");
+            answer(context, HttpResponseStatus.OK, JSON, "{\"etcdserver\":\"" + backend.version +
+                "\",\"etcdcluster\":\"" + backend.version.substring(0, backend.version.lastIndexOf('.')) + ".0\"}");
             return;
         }
-        final CompletableFuture<HealthChecks.Health> checked = health.ask(query);
+        final CompletableFuture<HealthChecks.Health> checked = backend.health.ask(query);
         if (checked != null)
         {
             checked.thenAccept(found -> answer(context, found.isGood() ? HttpResponseStatus.OK :
@@ -106,11 +98,11 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         }
         if ("/metrics".equals(path))
         {
-            metrics.get().thenAccept(text -> answer(context, HttpResponseStatus.OK, MetricsPage.TYPE, text))
+            backend.metrics.get().thenAccept(text -> answer(context, HttpResponseStatus.OK, MetricsPage.TYPE, text))
                 .exceptionally(ex -> null);
             return;
         }
-        final MethodDescriptor<Message, Message> method = routes.methodOf(path);
+        final MethodDescriptor<Message, Message> method = backend.routes.methodOf(path);
         if (method == null)
         {
             answer(context, HttpResponseStatus.NOT_FOUND, TEXT, "404 page not found\n");
@@ -125,8 +117,9 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         {
             final List<Message> messages =
                 JsonMessages.read(method, request.content().toString(StandardCharsets.UTF_8));
-            call(servicesFor(request.headers().get(HttpHeaderNames.AUTHORIZATION)), method, messages,
-                new Answer(context, !method.getType().serverSendsOneMessage()));
+            final String token = request.headers().get(HttpHeaderNames.AUTHORIZATION);
+            final Channel services = token == null ? backend.services : withHeader(backend.services, "token", token);
+            call(services, method, messages, new Answer(context, !method.getType().serverSendsOneMessage()));
         }
         catch (final RuntimeException ex)
         {
@@ -134,15 +127,12 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    private Channel servicesFor(final String token)
+    /** Returns a channel that adds a gRPC header to each call. */
+    static Channel withHeader(final Channel channel, final String name, final String value)
     {
-        if (token == null)
-        {
-            return services;
-        }
         final Metadata headers = new Metadata();
-        headers.put(TOKEN, token);
-        return ClientInterceptors.intercept(services, MetadataUtils.newAttachHeadersInterceptor(headers));
+        headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
+        return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     private static void call(
@@ -151,23 +141,18 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         final List<Message> messages,
         final Answer answer)
     {
-        if (method.getType().clientSendsOneMessage())
+        final ClientCall<Message, Message> call = services.newCall(method, CallOptions.DEFAULT);
+        switch (method.getType())
         {
-            if (method.getType().serverSendsOneMessage())
+            case UNARY -> ClientCalls.asyncUnaryCall(call, messages.get(0), answer);
+            case SERVER_STREAMING -> ClientCalls.asyncServerStreamingCall(call, messages.get(0), answer);
+            default ->
             {
-                ClientCalls.asyncUnaryCall(services.newCall(method, CallOptions.DEFAULT), messages.get(0), answer);
+                final StreamObserver<Message> requests = ClientCalls.asyncBidiStreamingCall(call, answer);
+                messages.forEach(requests::onNext);
+                requests.onCompleted();
             }
-            else
-            {
-                ClientCalls.asyncServerStreamingCall(
-                    services.newCall(method, CallOptions.DEFAULT), messages.get(0), answer);
-            }
-            return;
         }
-        final StreamObserver<Message> requests =
-            ClientCalls.asyncBidiStreamingCall(services.newCall(method, CallOptions.DEFAULT), answer);
-        messages.forEach(requests::onNext);
-        requests.onCompleted();
     }
 
     private void refuse(final ChannelHandlerContext context, final Status status)

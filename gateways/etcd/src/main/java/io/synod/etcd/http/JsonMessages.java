@@ -35,7 +35,7 @@ final class JsonMessages
         JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
     private static final JsonFormat.Parser PARSER = JsonFormat.parser();
     /** Extracts the position from a parser error. The rest of that message is advice on configuring the parser. */
-    private static final Pattern PLACE = Pattern.compile("(?s).*( at line [0-9]+ column [0-9]+).*");
+    private static final Pattern POSITION = Pattern.compile("(?s).*( at line [0-9]+ column [0-9]+).*");
 
     private JsonMessages()
     {
@@ -62,7 +62,7 @@ final class JsonMessages
         {
             final boolean isJson = !(ex.getCause() instanceof IOException);
             throw Status.INVALID_ARGUMENT.withDescription(isJson ? String.valueOf(ex.getMessage()) :
-                PLACE.matcher(ex.getMessage()).replaceFirst("the request is not valid JSON$1")).asRuntimeException();
+                POSITION.matcher(ex.getMessage()).replaceFirst("the request is not valid JSON$1")).asRuntimeException();
         }
         return requests;
     }

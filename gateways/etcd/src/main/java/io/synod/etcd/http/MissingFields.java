@@ -43,7 +43,7 @@ final class MissingFields
         final DescriptorProto.Builder compare =
             file.getMessageTypeBuilder(Compare.getDescriptor().getIndex()).addField(field("lease", 8, NUMBER)
                 .setOneofIndex(Compare.getDescriptor().findFieldByName("value").getContainingOneof().getIndex()));
-        addWord(compare.getEnumTypeBuilder(Compare.CompareTarget.getDescriptor().getIndex()), "LEASE", 4);
+        addEnumValue(compare.getEnumTypeBuilder(Compare.CompareTarget.getDescriptor().getIndex()), "LEASE", 4);
         file.getMessageTypeBuilder(WatchCreateRequest.getDescriptor().getIndex())
             .addAllField(List.of(field("watch_id", 7, NUMBER).build(),
                 field("fragment", 8, BOOL).build()));
@@ -55,7 +55,7 @@ final class MissingFields
             .addField(field("hashedPassword", 4, TEXT));
         file.getMessageTypeBuilder(AuthUserChangePasswordRequest.getDescriptor().getIndex())
             .addField(field("hashedPassword", 3, TEXT));
-        addWord(file.getEnumTypeBuilder(AlarmType.getDescriptor().getIndex()), "CORRUPT", 2);
+        addEnumValue(file.getEnumTypeBuilder(AlarmType.getDescriptor().getIndex()), "CORRUPT", 2);
         try
         {
             return FileDescriptor.buildFrom(
@@ -74,8 +74,8 @@ final class MissingFields
             .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL);
     }
 
-    private static void addWord(final EnumDescriptorProto.Builder words, final String word, final int number)
+    private static void addEnumValue(final EnumDescriptorProto.Builder type, final String name, final int number)
     {
-        words.addValue(EnumValueDescriptorProto.newBuilder().setName(word).setNumber(number));
+        type.addValue(EnumValueDescriptorProto.newBuilder().setName(name).setNumber(number));
     }
 }

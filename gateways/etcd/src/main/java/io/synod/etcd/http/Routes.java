@@ -22,19 +22,19 @@ import io.grpc.ServerServiceDefinition;
 final class Routes
 {
     /** A service's base path. A method's path appends its name in lower case, without {@code prefix}. */
-    private record Place(String path, String prefix)
+    private record BasePath(String path, String prefix)
     {
     }
 
-    private static final Map<String, List<Place>> PLACES = Map.of(
-        KVGrpc.SERVICE_NAME, List.of(new Place("/v3/kv/", "")),
-        LeaseGrpc.SERVICE_NAME, List.of(new Place("/v3/lease/", "lease"), new Place("/v3/kv/lease/", "lease")),
-        ClusterGrpc.SERVICE_NAME, List.of(new Place("/v3/cluster/member/", "member")),
-        MaintenanceGrpc.SERVICE_NAME, List.of(new Place("/v3/maintenance/", "")),
-        AuthGrpc.SERVICE_NAME, List.of(new Place("/v3/auth/", "auth"), new Place("/v3/auth/user/", "user"),
-            new Place("/v3/auth/role/", "role")),
-        ElectionGrpc.SERVICE_NAME, List.of(new Place("/v3/election/", "")),
-        LockGrpc.SERVICE_NAME, List.of(new Place("/v3/lock/", "")));
+    private static final Map<String, List<BasePath>> BASE_PATHS = Map.of(
+        KVGrpc.SERVICE_NAME, List.of(new BasePath("/v3/kv/", "")),
+        LeaseGrpc.SERVICE_NAME, List.of(new BasePath("/v3/lease/", "lease"), new BasePath("/v3/kv/lease/", "lease")),
+        ClusterGrpc.SERVICE_NAME, List.of(new BasePath("/v3/cluster/member/", "member")),
+        MaintenanceGrpc.SERVICE_NAME, List.of(new BasePath("/v3/maintenance/", "")),
+        AuthGrpc.SERVICE_NAME, List.of(new BasePath("/v3/auth/", "auth"), new BasePath("/v3/auth/user/", "user"),
+            new BasePath("/v3/auth/role/", "role")),
+        ElectionGrpc.SERVICE_NAME, List.of(new BasePath("/v3/election/", "")),
+        LockGrpc.SERVICE_NAME, List.of(new BasePath("/v3/lock/", "")));
 
     /** etcd's irregular paths, each mapped to the regular path of the same method. */
     private static final Map<String, String> IRREGULAR = Map.of(
@@ -52,9 +52,9 @@ final class Routes
     {
         for (final ServerServiceDefinition service : services)
         {
-            for (final Place place : PLACES.getOrDefault(service.getServiceDescriptor().getName(), List.of()))
+            for (final BasePath base : BASE_PATHS.getOrDefault(service.getServiceDescriptor().getName(), List.of()))
             {
-                service.getMethods().forEach(method -> add(place, method.getMethodDescriptor()));
+                service.getMethods().forEach(method -> add(base, method.getMethodDescriptor()));
             }
         }
         methods.put("/v3/auth/authenticate", typed(AuthGrpc.getAuthenticateMethod()));
@@ -62,12 +62,12 @@ final class Routes
         methods.put("/v3/watch", typed(WatchGrpc.getWatchMethod()));
     }
 
-    private void add(final Place place, final MethodDescriptor<?, ?> method)
+    private void add(final BasePath base, final MethodDescriptor<?, ?> method)
     {
         final String name = method.getBareMethodName().toLowerCase(Locale.ROOT);
-        if (name.startsWith(place.prefix()))
+        if (name.startsWith(base.prefix()))
         {
-            methods.put(place.path() + name.substring(place.prefix().length()), typed(method));
+            methods.put(base.path() + name.substring(base.prefix().length()), typed(method));
         }
     }
 

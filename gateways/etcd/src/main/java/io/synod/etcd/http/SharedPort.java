@@ -4,6 +4,7 @@ package io.synod.etcd.http;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
 import io.grpc.Attributes;
@@ -36,12 +37,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
     private final Supplier<SslContext> tls;
-    private final Channel channel;
-    private final Routes routes;
-    private final String version;
-    private final Supplier<CompletableFuture<String>> metrics;
-    private final HealthChecks health;
-    private final Set<String> origins;
+    private final HttpCalls.Backend backend;
     /** The HTTP connections, which gRPC does not close when its server stops. */
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
@@ -65,13 +61,9 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         final Supplier<CompletableFuture<Boolean>> isFull,
         final Set<String> origins)
     {
-        this.origins = origins;
-        this.metrics = metrics;
-        this.version = version;
         this.tls = tls;
-        this.channel = channel;
-        routes = new Routes(services);
-        health = new HealthChecks(channel, isFull);
+        backend = new HttpCalls.Backend(
+            channel, new Routes(services), version, metrics, new HealthChecks(channel, isFull), origins);
     }
 
     /** Returns the credentials that install this negotiator in a gRPC server. */
@@ -95,10 +87,8 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     @Override
     public void close()
     {
-        connections.close().addListener(closed ->
-        {
-            // The server already waits for its connections to close.
-        });
+        // The server already waits for its connections to close.
+        final Future<?> unused = connections.close();
     }
 
     /** Detects the protocol, installs its handlers, and passes the bytes on to them. */
@@ -123,7 +113,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         @Override
         public void userEventTriggered(final ChannelHandlerContext context, final Object event) throws Exception
         {
-            // Hold back gRPC's start event until the connection is known to be gRPC.
+            // Defer gRPC's start event until the connection is known to be gRPC.
             if (event != InternalProtocolNegotiationEvent.getDefault())
             {
                 super.userEventTriggered(context, event);
@@ -150,8 +140,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
             else
             {
                 connections.add(context.channel());
-                context.pipeline().addAfter(context.name(), null,
-                    new HttpCalls(channel, routes, version, metrics, health, origins));
+                context.pipeline().addAfter(context.name(), null, new HttpCalls(backend));
                 context.pipeline().addAfter(context.name(), null, new HttpObjectAggregator(MAX_BODY_BYTES));
                 context.pipeline().addAfter(context.name(), null, new HttpServerCodec());
             }

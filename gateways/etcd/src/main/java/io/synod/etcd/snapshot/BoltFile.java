@@ -51,23 +51,17 @@ final class BoltFile implements AutoCloseable
     private int pageLength;
     private long root;
 
-    private BoltFile(final Path path, final FileChannel file)
+    BoltFile(final Path path) throws IOException
     {
         this.path = path;
-        this.file = file;
-    }
-
-    static BoltFile open(final Path path) throws IOException
-    {
-        final BoltFile bolt = new BoltFile(path, FileChannel.open(path, StandardOpenOption.READ));
+        file = FileChannel.open(path, StandardOpenOption.READ);
         try
         {
-            bolt.readMetas();
-            return bolt;
+            readMetas();
         }
         catch (final IOException ex)
         {
-            bolt.close();
+            file.close();
             throw ex;
         }
     }

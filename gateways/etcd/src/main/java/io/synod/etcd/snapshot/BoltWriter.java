@@ -111,10 +111,10 @@ final class BoltWriter
     {
         final Level level = levels.get(at);
         // Every branch needs at least two children, because bbolt's deletion relies on that.
-        final int staying = at == 0 ? 0 : 1;
-        if (level.elements.size() > 2 * staying && level.length + element.length() > PAGE_LENGTH)
+        final int retained = at == 0 ? 0 : 1;
+        if (level.elements.size() > 2 * retained && level.length + element.length() > PAGE_LENGTH)
         {
-            writePage(at, level.elements.size() - staying);
+            writePage(at, level.elements.size() - retained);
         }
         level.elements.add(element);
         level.length += element.length();

@@ -47,7 +47,7 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
         final Map<ByteString, KeyValue> keys = new HashMap<>();
         final Map<Long, Long> leases = new TreeMap<>();
         final long[] revision = {1};
-        try (BoltFile file = BoltFile.open(path))
+        try (BoltFile file = new BoltFile(path))
         {
             file.forEach("key", (at, value) ->
             {

@@ -47,7 +47,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
         final List<Role> roles = new ArrayList<>();
         final boolean[] isEnabled = {false};
         final long[] revision = {NONE.revision};
-        try (BoltFile file = BoltFile.open(path))
+        try (BoltFile file = new BoltFile(path))
         {
             file.forEach(USERS, (name, value) -> users.add(User.parseFrom(value)));
             file.forEach(ROLES, (name, value) -> roles.add(Role.parseFrom(value)));

@@ -157,7 +157,7 @@ public final class SnapshotFile implements AutoCloseable
     /** Writes the key bucket, and returns how many keys each lease has at the final revision. */
     private Map<Long, Long> writeKeys(final BoltWriter writer) throws IOException
     {
-        final Map<Long, Long> held = new HashMap<>();
+        final Map<Long, Long> keysPerLease = new HashMap<>();
         final Set<ByteString> found = new HashSet<>();
         final long[] last = {0, 0};
         events.forEach(event ->
@@ -177,10 +177,10 @@ public final class SnapshotFile implements AutoCloseable
             final boolean isDeleted = event.getType() == EventType.DELETE;
             writer.put(revision(at, last[1]++, isDeleted), isDeleted ?
                 KeyValue.newBuilder().setKey(key.getKey()).build().toByteString() : key.toByteString());
-            held.merge(key.getLease(), 1L, Long::sum);
-            held.merge(event.getPrevKv().getLease(), -1L, Long::sum);
+            keysPerLease.merge(key.getLease(), 1L, Long::sum);
+            keysPerLease.merge(event.getPrevKv().getLease(), -1L, Long::sum);
         });
-        return held;
+        return keysPerLease;
     }
 
     private static ByteString revision(final long main, final long sub, final boolean isDeleted)

@@ -53,16 +53,6 @@ final class SortedEvents implements AutoCloseable
             event = Event.parseDelimitedFrom(in);
             return event != null;
         }
-
-        private long revision()
-        {
-            return revisionOf(event);
-        }
-
-        private int index()
-        {
-            return index;
-        }
     }
 
     /** A stream over one section of the file. Several are open at the same time. */
@@ -150,7 +140,8 @@ final class SortedEvents implements AutoCloseable
             writeRun();
         }
         final PriorityQueue<Run> runs =
-            new PriorityQueue<>(Comparator.comparingLong(Run::revision).thenComparingInt(Run::index));
+            new PriorityQueue<>(Comparator.<Run>comparingLong(run -> revisionOf(run.event))
+                .thenComparingInt(run -> run.index));
         for (int i = 0; i < runLimits.size(); i++)
         {
             runs.add(new Run(i));

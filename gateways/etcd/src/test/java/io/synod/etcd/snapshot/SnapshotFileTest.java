@@ -68,7 +68,7 @@ class SnapshotFileTest
             snapshot.end(30_000, Map.of(), 77);
             final Path path = write(snapshot);
             final long[] last = {1};
-            try (BoltFile bolt = BoltFile.open(path))
+            try (BoltFile bolt = new BoltFile(path))
             {
                 bolt.forEach("key", (at, value) ->
                     assertEquals(++last[0], ByteBuffer.wrap(at).getLong(), "revision"));
@@ -92,7 +92,7 @@ class SnapshotFileTest
             snapshot.add(Event.newBuilder().setType(EventType.DELETE).setKv(key("b", 6, 0)).build());
             snapshot.end(8, Map.of(), 1);
             final List<KeyValue> found = new ArrayList<>();
-            try (BoltFile bolt = BoltFile.open(write(snapshot)))
+            try (BoltFile bolt = new BoltFile(write(snapshot)))
             {
                 bolt.forEach("key", (at, value) -> found.add(KeyValue.parseFrom(value)));
             }

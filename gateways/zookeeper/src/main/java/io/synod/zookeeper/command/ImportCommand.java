@@ -52,7 +52,7 @@ import io.synod.zookeeper.snapshot.ZooKeeperData;
     })
 final class ImportCommand extends ToolCommand implements Callable<Integer>
 {
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_NAMES = 3;
     /** The authentication schemes that the gateway supports. */
     private static final Set<String> SCHEMES = Set.of("world", "digest", "ip", "x509");
@@ -99,28 +99,22 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     {
         try (SynodClient client = SynodClient.connect(config))
         {
-            if (!client.awaitLeader(PATIENCE))
+            if (!client.awaitLeader(LEADER_TIMEOUT))
             {
                 return complain("no leader of " + config.members() + " answers; run 'synod doctor'",
                     Exit.UNREACHABLE);
             }
-            return run(new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::complain, stop::isAsked),
-                data);
-        }
-    }
-
-    /** Reports the outcome before the client is closed, because a process that is being stopped may exit first. */
-    private int run(final ImportRun run, final ZooKeeperData data) throws InterruptedException
-    {
-        try
-        {
-            run.run();
-            report(data);
-            return Exit.OK;
-        }
-        catch (final ImportRun.BrokenOff ex)
-        {
-            return complain(ex.getMessage());
+            // Report before the client is closed, because a process that is being stopped may exit first.
+            try
+            {
+                new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::complain, stop::isAsked).run();
+                report(data);
+                return Exit.OK;
+            }
+            catch (final ImportRun.IncompleteException ex)
+            {
+                return complain(ex.getMessage());
+            }
         }
     }
 
@@ -137,19 +131,20 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     private void report(final ZooKeeperData data)
     {
         final ImportOmissions left = data.leftOut();
-        tell(StatusFormat.number(data.nodes().size()) + " nodes, as they were at zxid 0x" +
+        print(StatusFormat.number(data.nodes().size()) + " nodes, as they were at zxid 0x" +
             Long.toHexString(data.lastZxid()));
         printOmitted("sessions (" + left.sessions() + ") with ephemeral nodes", left.ephemeral());
         printOmitted("quotas", left.quotas());
-        final Map<String, String> strange = new TreeMap<>();
+        final Map<String, String> unsupported = new TreeMap<>();
         data.nodes().forEach(node -> node.acl().stream().map(entry -> entry.identity().scheme())
-            .filter(scheme -> !SCHEMES.contains(scheme)).forEach(scheme -> strange.putIfAbsent(scheme, node.path())));
-        strange.forEach((scheme, path) -> tell("some ACLs, such as the one of " + path + ", use the unsupported " +
+            .filter(scheme -> !SCHEMES.contains(scheme)).forEach(scheme ->
+                unsupported.putIfAbsent(scheme, node.path())));
+        unsupported.forEach((scheme, path) -> print("some ACLs, such as the one of " + path + ", use the unsupported " +
             "scheme " + scheme + ": change them as the superuser (--super-digest)"));
         out().flush();
     }
 
-    private void tell(final String line)
+    private void print(final String line)
     {
         out().println("synod zookeeper import: " + line);
     }
@@ -158,7 +153,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
     {
         if (!paths.isEmpty())
         {
-            tell("left out: " + what + ": " + StatusFormat.number(paths.size()) + ", " +
+            print("left out: " + what + ": " + StatusFormat.number(paths.size()) + ", " +
                 String.join(", ", paths.subList(0, Math.min(MAX_NAMES, paths.size()))) +
                 (paths.size() > MAX_NAMES ? ", ..." : ""));
         }

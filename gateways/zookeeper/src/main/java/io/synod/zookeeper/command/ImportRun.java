@@ -24,21 +24,21 @@ import io.synod.tree.TreeRequest.Position;
 import io.synod.zookeeper.snapshot.ZooKeeperData;
 
 /**
- * Sends a ZooKeeper's nodes to the members in parts, with several parts in flight. The members apply them in order and
- * record the progress, so an import can be interrupted at any time and resumed.
+ * Sends the nodes of a ZooKeeper server to the members in parts, with several parts in flight. The members apply them
+ * in order and record the progress, so an import can be interrupted at any time and resumed.
  */
 final class ImportRun
 {
     private static final int PART_BYTES = 32 << 10;
     private static final TreeRequest.Origin NO_ORIGIN = new TreeRequest.Origin(0, 0);
-    private static final int MAX_UNDER_WAY = 32;
-    private static final long NEWS_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long PATIENCE_SECONDS = 30;
+    private static final int MAX_IN_FLIGHT = 32;
+    private static final long PROGRESS_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long TIMEOUT_SECONDS = 30;
 
     /** Signals that the import stopped before it was complete. */
-    static final class BrokenOff extends Exception
+    static final class IncompleteException extends Exception
     {
-        private BrokenOff(final String message, final Throwable cause)
+        private IncompleteException(final String message, final Throwable cause)
         {
             super(message, cause);
         }
@@ -53,24 +53,24 @@ final class ImportRun
     private final List<ForeignNode> nodes;
     private final String source;
     private final long zxid;
-    private final Consumer<String> news;
+    private final Consumer<String> onProgress;
     private final BooleanSupplier isStopped;
-    private final Deque<Sent> underWay = new ArrayDeque<>();
+    private final Deque<Sent> inFlight = new ArrayDeque<>();
     private long reportedNs = System.nanoTime();
     private int done;
 
-    /** Prepares an import. {@code news} receives occasional progress messages. */
+    /** Prepares an import. {@code onProgress} receives occasional progress messages. */
     ImportRun(
         final OrderedLog tree,
         final ZooKeeperData data,
-        final Consumer<String> news,
+        final Consumer<String> onProgress,
         final BooleanSupplier isStopped)
     {
         this.tree = tree;
         nodes = data.nodes();
         source = data.name();
         zxid = data.endZxid();
-        this.news = news;
+        this.onProgress = onProgress;
         this.isStopped = isStopped;
     }
 
@@ -78,29 +78,29 @@ final class ImportRun
      * Sends all nodes that the members do not have yet.
      *
      * @throws ConfigException if the members have other nodes.
-     * @throws BrokenOff if the import is incomplete; the message says what to do.
+     * @throws IncompleteException if the import is incomplete; the message says what to do.
      */
-    void run() throws BrokenOff, InterruptedException
+    void run() throws IncompleteException, InterruptedException
     {
         checkLongestNode();
         int next = begin();
         while (next < nodes.size() && !isStopped.getAsBoolean())
         {
-            if (underWay.size() == MAX_UNDER_WAY)
+            if (inFlight.size() == MAX_IN_FLIGHT)
             {
-                await(underWay.remove());
+                await(inFlight.remove());
             }
             final int limit = endOfPart(next);
             send(next, limit);
             next = limit;
         }
-        while (!underWay.isEmpty())
+        while (!inFlight.isEmpty())
         {
-            await(underWay.remove());
+            await(inFlight.remove());
         }
         if (done < nodes.size())
         {
-            throw brokenOff("the import was interrupted", null);
+            throw incomplete("the import was interrupted", null);
         }
     }
 
@@ -108,7 +108,7 @@ final class ImportRun
      * Finds out whether the members accept the longest command of this import, before it changes anything. It sends a
      * command of that length that has no effect.
      */
-    private void checkLongestNode() throws BrokenOff, InterruptedException
+    private void checkLongestNode() throws IncompleteException, InterruptedException
     {
         int longest = 0;
         int longestBytes = 0;
@@ -129,14 +129,14 @@ final class ImportRun
      * Sends only the first node, because its response shows the members' progress. Returns the number of nodes that are
      * already imported.
      */
-    private int begin() throws BrokenOff, InterruptedException
+    private int begin() throws IncompleteException, InterruptedException
     {
         send(0, 1);
-        final Position answer = answerTo(underWay.remove());
+        final Position answer = answerTo(inFlight.remove());
         if (answer.error() == TreeError.BAD_VERSION)
         {
             done = answer.number();
-            news.accept("resuming after the " + progress() + " that are already imported");
+            onProgress.accept("resuming after the " + progress() + " that are already imported");
         }
         else
         {
@@ -175,17 +175,17 @@ final class ImportRun
 
     private void send(final int from, final int limit) throws InterruptedException
     {
-        underWay.add(new Sent(from, tree.submit(commandOf(from, limit))));
+        inFlight.add(new Sent(from, tree.submit(commandOf(from, limit))));
     }
 
-    private void await(final Sent part) throws BrokenOff, InterruptedException
+    private void await(final Sent part) throws IncompleteException, InterruptedException
     {
         check(answerTo(part));
         final long nowNs = System.nanoTime();
-        if (nowNs - reportedNs > NEWS_NS)
+        if (nowNs - reportedNs > PROGRESS_INTERVAL_NS)
         {
             reportedNs = nowNs;
-            news.accept(progress());
+            onProgress.accept(progress());
         }
     }
 
@@ -194,34 +194,34 @@ final class ImportRun
         return StatusFormat.number(done) + " of " + StatusFormat.number(nodes.size()) + " nodes";
     }
 
-    private Position answerTo(final Sent part) throws BrokenOff, InterruptedException
+    private Position answerTo(final Sent part) throws IncompleteException, InterruptedException
     {
         try
         {
-            return Position.read(part.answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+            return Position.read(part.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         }
         catch (final TimeoutException ex)
         {
-            throw brokenOff("no leader has answered for " + PATIENCE_SECONDS + " s; run 'synod doctor'", ex);
+            throw incomplete("no leader has answered for " + TIMEOUT_SECONDS + " s; run 'synod doctor'", ex);
         }
         catch (final ExecutionException ex)
         {
             if (ex.getCause() instanceof IllegalArgumentException)
             {
-                throw brokenOff(nodes.get(part.from).path() + " is too long for the members: increase their " +
+                throw incomplete(nodes.get(part.from).path() + " is too long for the members: increase their " +
                     "limits.maxCommandLength (" + ex.getCause().getMessage() + ")", ex);
             }
-            throw brokenOff(ex.getCause().getMessage(), ex);
+            throw incomplete(ex.getCause().getMessage(), ex);
         }
     }
 
-    private BrokenOff brokenOff(final String reason, final Throwable cause)
+    private IncompleteException incomplete(final String reason, final Throwable cause)
     {
-        return new BrokenOff(reason + ". " + (done == 0 ? "Nothing was imported by this run" :
+        return new IncompleteException(reason + ". " + (done == 0 ? "Nothing was imported by this run" :
             progress() + " are imported: run the same command again to resume"), cause);
     }
 
-    private void check(final Position answer) throws BrokenOff
+    private void check(final Position answer) throws IncompleteException
     {
         final String path = nodes.get(Math.min(Math.max(answer.number(), 0), nodes.size() - 1)).path();
         switch (answer.error())
@@ -233,17 +233,17 @@ final class ImportRun
             case TreeError.OTHER_IMPORT -> throw new ConfigException("the cluster has " +
                 StatusFormat.number(answer.number()) + " nodes from an unfinished import of other data, which 'get " +
                 "/zookeeper/import' identifies. Finish that import, or start the members with empty data directories");
-            case TreeError.BAD_VERSION -> throw brokenOff("another import of the same data is running", null);
-            case TreeError.NODE_EXISTS -> throw brokenOff("a client has created " + path + " meanwhile: delete it, " +
+            case TreeError.BAD_VERSION -> throw incomplete("another import of the same data is running", null);
+            case TreeError.NODE_EXISTS -> throw incomplete("a client has created " + path + " meanwhile: delete it, " +
                 "and keep clients away until the import is complete", null);
-            case TreeError.NO_NODE -> throw brokenOff("a client has deleted the parent of " + path + " meanwhile: " +
+            case TreeError.NO_NODE -> throw incomplete("a client has deleted the parent of " + path + " meanwhile: " +
                 "create it, and keep clients away until the import is complete", null);
             case TreeError.QUOTA_EXCEEDED ->
-                throw brokenOff("the tree has reached its heap limit: increase -Xmx on all members", null);
-            case TreeError.NO_AUTH -> throw brokenOff("the credentials lack the right administer", null);
+                throw incomplete("the tree has reached its heap limit: increase -Xmx on all members", null);
+            case TreeError.NO_AUTH -> throw incomplete("the credentials lack the right administer", null);
             case TreeError.UNIMPLEMENTED ->
-                throw brokenOff("the members run an older release: upgrade all of them", null);
-            default -> throw brokenOff("the members refuse " + path + " (error " + answer.error() + ")", null);
+                throw incomplete("the members run an older release: upgrade all of them", null);
+            default -> throw incomplete("the members refuse " + path + " (error " + answer.error() + ")", null);
         }
     }
 }

@@ -2,7 +2,7 @@
 /**
  * The commands {@code synod zookeeper} and {@code synod node --zookeeper}.
  *
- * <p>May import: {@code io.synod.zookeeper}, and all that tools may.
+ * <p>May import: {@code io.synod.zookeeper}, and everything that {@code io.synod.tools} may import.
  */
 @Internal
 package io.synod.zookeeper.command;

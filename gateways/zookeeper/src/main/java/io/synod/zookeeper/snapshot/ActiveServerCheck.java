@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Detects a server that is still using the files, whose later writes the import would miss. */
+/** Detects a ZooKeeper server that is still using the files to be imported. The import would miss its later writes. */
 final class ActiveServerCheck
 {
     private static final String ADVICE = ". Stop ZooKeeper first, or do a trial import from a copy of the files";
@@ -19,18 +19,12 @@ final class ActiveServerCheck
     private final List<Path> directories;
     private final Map<Path, String> before;
 
-    private ActiveServerCheck(final List<Path> directories) throws IOException
-    {
-        this.directories = directories;
-        before = look();
-    }
-
     /**
-     * Checks the processes of this machine, and records the state of the files.
+     * Checks that no process of this machine uses the directories, and records the state of the files.
      *
      * @throws IOException if a process has a file in these directories open.
      */
-    static ActiveServerCheck of(final Path... directories) throws IOException
+    ActiveServerCheck(final List<Path> directories) throws IOException
     {
         for (final Path directory : directories)
         {
@@ -41,7 +35,8 @@ final class ActiveServerCheck
                     Files.readSymbolicLink(open) + ADVICE);
             }
         }
-        return new ActiveServerCheck(List.of(directories));
+        this.directories = directories;
+        before = fileStates();
     }
 
     /**
@@ -74,7 +69,7 @@ final class ActiveServerCheck
         }
         catch (final IOException ex)
         {
-            // It was closed just now.
+            // The process has just closed the file.
             return false;
         }
     }
@@ -93,7 +88,7 @@ final class ActiveServerCheck
     }
 
     /** Returns the size and modification time of each file. */
-    private Map<Path, String> look() throws IOException
+    private Map<Path, String> fileStates() throws IOException
     {
         final Map<Path, String> found = new TreeMap<>();
         for (final Path directory : directories)
@@ -108,9 +103,9 @@ final class ActiveServerCheck
     }
 
     /** Checks that no file has changed, which detects servers on other machines. */
-    void checkNoneCame() throws IOException
+    void checkUnchanged() throws IOException
     {
-        if (!look().equals(before))
+        if (!fileStates().equals(before))
         {
             throw new IOException("the files in " + directories.get(0) + " have changed while they were read" + ADVICE);
         }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import io.synod.tree.MalformedRecordException;
 
-/** The directories with a ZooKeeper's snapshots and transaction logs. */
+/** Reads the directories with a ZooKeeper server's snapshots and transaction logs. */
 final class DataDirectory
 {
     private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
@@ -29,17 +29,17 @@ final class DataDirectory
 
     private final Path directory;
     private final Path logDirectory;
-    private final Consumer<String> notes;
+    private final Consumer<String> warnings;
 
     /**
      * The directories are the server's {@code dataDir} and {@code dataLogDir}, or the {@code version-2} directory in
-     * each. Harmless problems are reported to {@code notes}.
+     * each. Harmless problems are reported to {@code warnings}.
      */
-    DataDirectory(final Path directory, final Path logDirectory, final Consumer<String> notes)
+    DataDirectory(final Path directory, final Path logDirectory, final Consumer<String> warnings)
     {
         this.directory = filesOf(directory);
         this.logDirectory = filesOf(logDirectory);
-        this.notes = notes;
+        this.warnings = warnings;
     }
 
     private static Path filesOf(final Path directory)
@@ -69,9 +69,9 @@ final class DataDirectory
     /** Returns the tree after the last transaction. */
     SourceTree read() throws IOException
     {
-        final ActiveServerCheck writers = ActiveServerCheck.of(directory, logDirectory);
+        final ActiveServerCheck writers = new ActiveServerCheck(List.of(directory, logDirectory));
         final SourceTree tree = readTree();
-        writers.checkNoneCame();
+        writers.checkUnchanged();
         return tree;
     }
 
@@ -95,7 +95,7 @@ final class DataDirectory
             catch (final IOException ex)
             {
                 // A killed server may leave an incomplete snapshot. ZooKeeper also falls back to the previous one.
-                notes.accept(snapshot.path + " is not used: " + ex.getMessage());
+                warnings.accept(snapshot.path + " is not used: " + ex.getMessage());
                 if (reason == null)
                 {
                     reason = ex;
@@ -134,7 +134,7 @@ final class DataDirectory
 
     private void replay(final Path path, final SourceTree tree) throws IOException
     {
-        try (LogFile log = LogFile.open(path))
+        try (LogFile log = new LogFile(path))
         {
             for (Transaction next = log.next(); next != null; next = log.next())
             {
@@ -161,10 +161,10 @@ final class DataDirectory
         return zxid == last + 1 || zxid >>> EPOCH_BITS > last >>> EPOCH_BITS && (int)zxid == 1;
     }
 
-    private IOException missing(final long before, final long behind)
+    private IOException missing(final long before, final long after)
     {
         return new IOException("the transactions between zxid 0x" + Long.toHexString(before) + " and 0x" +
-            Long.toHexString(behind) + " are missing in " + logDirectory + ": copy all log.* files, or use " +
+            Long.toHexString(after) + " are missing in " + logDirectory + ": copy all log.* files, or use " +
             "another server's data");
     }
 }

@@ -30,16 +30,11 @@ final class LogFile implements AutoCloseable
     private final InputStream in;
     private long lastZxid;
 
-    private LogFile(final Path path, final InputStream in)
+    /** Opens a log. Its header may be incomplete if the server crashed right after creating it. */
+    LogFile(final Path path) throws IOException
     {
         this.path = path;
-        this.in = in;
-    }
-
-    /** Opens a log. Its header may be incomplete if the server crashed right after creating it. */
-    static LogFile open(final Path path) throws IOException
-    {
-        final InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER_LENGTH);
+        in = new BufferedInputStream(Files.newInputStream(path), BUFFER_LENGTH);
         final ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD_LENGTH));
         if (head.remaining() == HEAD_LENGTH && head.getInt() != MAGIC)
         {
@@ -51,12 +46,11 @@ final class LogFile implements AutoCloseable
             in.close();
             throw new IOException(path + " has an unsupported format; this release reads format " + FORMAT);
         }
-        return new LogFile(path, in);
     }
 
     /**
-     * Returns the next transaction, or null at the end. A transaction that the server was writing when it crashed
-     * counts as the end, because it was never acknowledged.
+     * Returns the next transaction, or null at the end. A transaction that the server was writing when it crashed is
+     * treated as the end, because it was never acknowledged.
      *
      * @throws IOException if the log is damaged.
      */

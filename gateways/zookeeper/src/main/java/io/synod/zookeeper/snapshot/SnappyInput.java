@@ -78,10 +78,12 @@ final class SnappyInput extends InputStream
         }
     }
 
-    /** Each element is a literal, or a copy of earlier output, which may overlap its own destination. */
+    /**
+     * Decompresses a block. Each element is a literal, or a copy of earlier output that may overlap its destination.
+     */
     private static byte[] unpack(final ByteBuffer packed) throws IOException
     {
-        final long length = number(packed);
+        final long length = readVarint(packed);
         if (length > MAX_BLOCK)
         {
             throw new IOException("a Snappy block has " + length + " bytes");
@@ -95,14 +97,14 @@ final class SnappyInput extends InputStream
             final int kind = tag & 3;
             if (kind == LITERAL)
             {
-                final int count = 1 + (size < LONG_LITERAL ? size : little(packed, size - LONG_LITERAL + 1));
+                final int count = 1 + (size < LONG_LITERAL ? size : readLittleEndian(packed, size - LONG_LITERAL + 1));
                 packed.get(bytes, at, count);
                 at += count;
                 continue;
             }
             final int count = kind == NEAR ? (size & 7) + 4 : size + 1;
             final int distance = kind == NEAR ? (size >>> 3 << 8) + (packed.get() & 0xff) :
-                little(packed, kind == FAR ? 2 : 4);
+                readLittleEndian(packed, kind == FAR ? 2 : 4);
             for (int i = 0; i < count; i++, at++)
             {
                 bytes[at] = bytes[at - distance];
@@ -116,7 +118,7 @@ final class SnappyInput extends InputStream
     }
 
     /** Reads a varint: seven bits per byte, the lowest first. */
-    private static long number(final ByteBuffer in)
+    private static long readVarint(final ByteBuffer in)
     {
         long number = 0;
         int shift = 0;
@@ -131,7 +133,7 @@ final class SnappyInput extends InputStream
         return number;
     }
 
-    private static int little(final ByteBuffer in, final int count)
+    private static int readLittleEndian(final ByteBuffer in, final int count)
     {
         int number = 0;
         for (int i = 0; i < count; i++)

@@ -43,13 +43,13 @@ final class SnapshotFile implements AutoCloseable
     /** The id of the ACL that allows everything to everyone. */
     private static final long OPEN = -1;
     private static final String END = "/";
-    /** This length and the next one include the checksum. */
+    /** The lengths of the two optional trailers, each with its checksum. */
     private static final int DIGEST_LENGTH = 33;
     private static final int LAST_ZXID_LENGTH = 21;
 
     private final CheckedInputStream checked;
     private final DataInputStream in;
-    private final Map<Long, List<Acl>> lists = new HashMap<>();
+    private final Map<Long, List<Acl>> aclsById = new HashMap<>();
 
     private SnapshotFile(final InputStream from)
     {
@@ -110,7 +110,7 @@ final class SnapshotFile implements AutoCloseable
         }
         for (int left = in.readInt(); left > 0; left--)
         {
-            lists.put(in.readLong(), readAcl());
+            aclsById.put(in.readLong(), readAcl());
         }
         for (String path = readText(); !path.equals(END); path = readText())
         {
@@ -119,11 +119,11 @@ final class SnapshotFile implements AutoCloseable
                 throw new IOException(path + " appears before its parent");
             }
         }
-        check();
+        checkChecksum();
         return readLastZxid();
     }
 
-    private void check() throws IOException
+    private void checkChecksum() throws IOException
     {
         final long expected = checked.getChecksum().getValue();
         if (in.readLong() != expected || !readText().equals(END))
@@ -177,9 +177,9 @@ final class SnapshotFile implements AutoCloseable
     {
         final Node node = new Node();
         node.data = readBytes();
-        final long list = in.readLong();
+        final long aclId = in.readLong();
         // The ACL may be newer than the snapshot's ACL table. A later transaction then supplies it.
-        node.acl = list == OPEN ? Acl.OPEN : lists.get(list);
+        node.acl = aclId == OPEN ? Acl.OPEN : aclsById.get(aclId);
         node.czxid = in.readLong();
         node.mzxid = in.readLong();
         node.ctime = in.readLong();

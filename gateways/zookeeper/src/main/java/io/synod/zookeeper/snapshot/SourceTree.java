@@ -17,9 +17,9 @@ import io.synod.tree.Stat;
 import io.synod.tree.TreeRequest.ForeignNode;
 
 /**
- * A ZooKeeper's tree, rebuilt from its files. Snapshots are fuzzy: they may include the effects of later transactions.
- * Those transactions are replayed anyway, and each sets its node to the state of that time, so all nodes are correct
- * after the last one.
+ * A ZooKeeper server's tree, rebuilt from its files. Snapshots are fuzzy: they may include the effects of later
+ * transactions. Those transactions are replayed anyway, and each sets its node to the state of that time, so all nodes
+ * are correct after the last one.
  */
 final class SourceTree
 {
@@ -105,7 +105,7 @@ final class SourceTree
             parent.children = new TreeMap<>();
         }
         disown(parent.children.put(node.name, node));
-        if (isOfSession(node.owner))
+        if (isSession(node.owner))
         {
             owned.computeIfAbsent(node.owner, id -> new HashSet<>()).add(node);
         }
@@ -116,20 +116,20 @@ final class SourceTree
      * Whether an owner is a session. The sign does not show this, because servers with ids of 128 or more create
      * negative session ids.
      */
-    private static boolean isOfSession(final long owner)
+    private static boolean isSession(final long owner)
     {
         return owner != NodeOwner.NOBODY && owner != NodeOwner.CONTAINER && !NodeOwner.isTtl(owner);
     }
 
     private void disown(final Node node)
     {
-        if (node != null && isOfSession(node.owner))
+        if (node != null && isSession(node.owner))
         {
             owned.getOrDefault(node.owner, new HashSet<>()).remove(node);
         }
     }
 
-    private static Node take(final Node parent, final String name)
+    private static Node removeChild(final Node parent, final String name)
     {
         return parent.children.isEmpty() ? null : parent.children.remove(name);
     }
@@ -139,7 +139,7 @@ final class SourceTree
         final Node parent = parentOf(path);
         if (parent != null)
         {
-            disown(take(parent, path.substring(path.lastIndexOf('/') + 1)));
+            disown(removeChild(parent, path.substring(path.lastIndexOf('/') + 1)));
             parent.pzxid = Math.max(parent.pzxid, atZxid);
         }
     }
@@ -164,11 +164,11 @@ final class SourceTree
     }
 
     /** Deletes all ephemeral nodes in one more transaction, and removes ZooKeeper's quota and config nodes. */
-    ImportOmissions leaveOut()
+    ImportOmissions removeOmitted()
     {
         zxid++;
         final List<String> ephemeral = new ArrayList<>();
-        leaveOut(root, "", ephemeral);
+        removeOmitted(root, "", ephemeral);
         final List<String> quotas = new ArrayList<>();
         final Node quota = find(QUOTA);
         if (quota != null)
@@ -178,19 +178,19 @@ final class SourceTree
         final Node own = find("/zookeeper");
         if (own != null)
         {
-            take(own, "quota");
-            take(own, "config");
+            removeChild(own, "quota");
+            removeChild(own, "config");
         }
         return new ImportOmissions(sessions.size(), ephemeral, quotas);
     }
 
-    private void leaveOut(final Node parent, final String path, final List<String> ephemeral)
+    private void removeOmitted(final Node parent, final String path, final List<String> ephemeral)
     {
         for (final Iterator<Node> all = parent.children.values().iterator(); all.hasNext();)
         {
             final Node node = all.next();
             final String own = path + "/" + node.name;
-            if (isOfSession(node.owner))
+            if (isSession(node.owner))
             {
                 all.remove();
                 parent.pzxid = zxid;
@@ -198,7 +198,7 @@ final class SourceTree
             }
             else
             {
-                leaveOut(node, own, ephemeral);
+                removeOmitted(node, own, ephemeral);
             }
         }
     }

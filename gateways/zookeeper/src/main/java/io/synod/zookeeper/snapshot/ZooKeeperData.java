@@ -23,17 +23,17 @@ public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes
     /**
      * Reads the newest snapshot, and all transactions after it. The directories are the server's {@code dataDir} and
      * {@code dataLogDir}, which are the same unless {@code zoo.cfg} sets the latter. Harmless problems are reported to
-     * {@code notes}.
+     * {@code warnings}.
      *
      * @throws IOException if something is missing or damaged, or a server is using the files; the message says what to
      *     do.
      */
-    public static ZooKeeperData read(final Path directory, final Path logDirectory, final Consumer<String> notes)
+    public static ZooKeeperData read(final Path directory, final Path logDirectory, final Consumer<String> warnings)
         throws IOException
     {
-        final SourceTree tree = new DataDirectory(directory, logDirectory, notes).read();
+        final SourceTree tree = new DataDirectory(directory, logDirectory, warnings).read();
         final long lastZxid = tree.zxid();
-        final ImportOmissions leftOut = tree.leaveOut();
+        final ImportOmissions leftOut = tree.removeOmitted();
         final List<ForeignNode> nodes = new ArrayList<>();
         tree.forEach(nodes::add);
         for (final ForeignNode node : nodes)

@@ -3,8 +3,8 @@
  * Reads the files of a stopped ZooKeeper: a snapshot, and the transactions after it.
  *
  * <pre>
- *   DataDirectory --&gt; SnapshotFile --&gt; SourceTree     the nodes, while some of them were changing
- *                 --&gt; LogFile --&gt; Transaction --&gt; SourceTree     makes the tree what it was at the end
+ *   DataDirectory --&gt; SnapshotFile --&gt; SourceTree     loads the fuzzy snapshot
+ *                 --&gt; LogFile --&gt; Transaction --&gt; SourceTree     replays the transactions after it
  * </pre>
  *
  * May import: {@code io.synod.tree}, nothing else of Synod.

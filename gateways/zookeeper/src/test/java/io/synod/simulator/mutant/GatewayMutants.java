@@ -11,7 +11,7 @@ final class GatewayMutants
     private static final String TREE_ITSELF = "tree/Tree.java";
     private static final String CONNECTION = "zookeeper/Connection.java";
     private static final String CLIENTS = "zookeeper/Clients.java";
-    private static final String LINE = "zookeeper/TreeChannel.java";
+    private static final String CHANNEL = "zookeeper/TreeChannel.java";
     private static final String WATCHES = "zookeeper/Watches.java";
     private static final String TABLE = "zookeeper/WatchTable.java";
 
@@ -71,7 +71,7 @@ final class GatewayMutants
             "            isComplete = true;\n"));
 
     static final List<Mutant> GATEWAY = List.of(
-        Mutant.of("Answers come before the events of what they show", "watches", LINE,
+        Mutant.of("Answers come before the events of what they show", "watches", CHANNEL,
             "        listener.onStep(step);\n        if (step.origin()",
             "        loop.execute(() -> listener.onStep(step));\n        if (step.origin()"),
         Mutant.of("The members get the password instead of its hash", "sessions", "zookeeper/Handshake.java",
@@ -80,10 +80,10 @@ final class GatewayMutants
         Mutant.of("Clients go on though their member has missed steps", "snapshots", CLIENTS,
             "    public void onReplaced()\n    {\n        closeAll();",
             "    public void onReplaced()\n    {"),
-        Mutant.of("Changes whose steps were missed are never answered", "snapshots", LINE,
+        Mutant.of("Changes whose steps were missed are never answered", "snapshots", CHANNEL,
             "            giveUp(waiting);\n",
             ""),
-        Mutant.of("A lost change is never answered", "order of a client", LINE,
+        Mutant.of("A lost change is never answered", "order of a client", CHANNEL,
             "                giveUp(origin.number());\n",
             ""),
         Mutant.of("Whoever comes back misses a change of data", "watches taken along", WATCHES,
@@ -96,7 +96,7 @@ final class GatewayMutants
             "notifyMissed(watcher, CREATED, path, node);",
             "watchData(path, watcher);"),
         Mutant.of("Persistent watches stay with the old connection", "watches taken along", WATCHES,
-            "        missed.persistent().forEach(path -> watchAlways(path, watcher));\n",
+            "        missed.persistent().forEach(path -> watchPersistently(path, watcher));\n",
             ""),
         Mutant.of("A watch goes on behind its event", "watches", TABLE,
             "            remove(path, watcher, ONCE);\n",
