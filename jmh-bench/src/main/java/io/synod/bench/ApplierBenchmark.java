@@ -38,7 +38,7 @@ public class ApplierBenchmark extends AverageTimeBenchmark
         new UnsafeBuffer(ByteBuffer.allocateDirect(COMMANDS * BatchAppender.ALIGNED_LENGTH));
     private Applier applier;
 
-    /** Reads the last number of each command. */
+    /** Sums the last eight bytes of each command, and replies with the sum. */
     private static final class Sum implements ReplicatedStateMachine
     {
         private final UnsafeBuffer answer = new UnsafeBuffer(new byte[Long.BYTES]);

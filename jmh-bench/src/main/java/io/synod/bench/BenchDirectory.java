@@ -25,24 +25,17 @@ import io.synod.testkit.LoopbackPorts;
  * A temporary directory for one iteration. It is created in {@code -Dsynod.bench.dir}, or else in the system's
  * temporary directory, which may be in memory rather than on a disk.
  */
-final class BenchDirectory
+record BenchDirectory(Path path)
 {
     /** The journal fills its segments with zeros in writes of this length. */
     static final int PIECE_LENGTH = 64 << 10;
 
     private static final int FORCE_LENGTH = 1 << 20;
 
-    private final Path path;
-
     BenchDirectory() throws IOException
     {
-        final Path parent = Path.of(System.getProperty("synod.bench.dir", System.getProperty("java.io.tmpdir")));
-        path = Files.createTempDirectory(Files.createDirectories(parent), "synod-bench");
-    }
-
-    Path path()
-    {
-        return path;
+        this(Files.createTempDirectory(Files.createDirectories(
+            Path.of(System.getProperty("synod.bench.dir", System.getProperty("java.io.tmpdir")))), "synod-bench"));
     }
 
     MappedJournal openJournal(final int segmentLength, final Durability durability)

@@ -87,7 +87,7 @@ public class CodecBenchmark extends AverageTimeBenchmark
     public long accept()
     {
         leader.sendAccept(FOLLOWER, BALLOT, 1, 0, 0, entry);
-        return taken(atFollower);
+        return decode(atFollower);
     }
 
     /** The follower's response. */
@@ -95,17 +95,17 @@ public class CodecBenchmark extends AverageTimeBenchmark
     public long accepted()
     {
         follower.sendAccepted(LEADER, BALLOT, 1);
-        return taken(atLeader);
+        return decode(atLeader);
     }
 
-    private long taken(final PeerAdapter adapter)
+    private long decode(final PeerAdapter adapter)
     {
-        final long before = inbox.taken();
+        final long before = inbox.count();
         adapter.onFrame(frame, 0, frameLength);
-        if (inbox.taken() != before + 1)
+        if (inbox.count() != before + 1)
         {
             throw new IllegalStateException("a frame was refused");
         }
-        return inbox.taken();
+        return inbox.count();
     }
 }

@@ -9,23 +9,23 @@ import io.synod.protocol.PromisePart;
 /** An inbox that only counts messages, so that a benchmark measures just their decoding. */
 final class CountingInbox implements Inbox
 {
-    private long taken;
+    private long count;
 
-    long taken()
+    long count()
     {
-        return taken;
+        return count;
     }
 
     @Override
     public void onPrepare(final int from, final long ballot, final long fromSlot)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onPromise(final int from, final long ballot, final PromisePart part)
     {
-        taken++;
+        count++;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class CountingInbox implements Inbox
         final long decidedThrough,
         final Entry entry)
     {
-        taken++;
+        count++;
     }
 
     @Override
@@ -49,48 +49,48 @@ final class CountingInbox implements Inbox
         final long decidedThrough,
         final Entry entry)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onAccepted(final int from, final long ballot, final long acceptedThrough)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onGap(final int from, final long ballot, final long expectedSlot, final boolean isReport)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onNack(final int from, final long ballot, final long promisedBallot)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onHeartbeat(final int from, final Heartbeat heartbeat)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onFetch(final int from, final long fromSlot, final long slotLimit)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onFill(final int from, final long decidedThrough, final Entry entry)
     {
-        taken++;
+        count++;
     }
 
     @Override
     public void onHandOver(final int from, final long ballot, final boolean isAutomatic)
     {
-        taken++;
+        count++;
     }
 }

@@ -41,7 +41,7 @@ public class GroupCommitBenchmark
     private static final int SEGMENT_LENGTH = 1 << 28;
     private static final int PLAIN_LENGTH = 1 << 26;
     private static final int RECORD_LENGTH = 240;
-    private static final int FORCES_OF_A_ROUND = 200;
+    private static final int FORCES_PER_ROUND = 200;
 
     /** The counts of one iteration. Journal and baseline are timed separately, because JMH's time covers both. */
     @State(Scope.Thread)
@@ -133,24 +133,24 @@ public class GroupCommitBenchmark
     {
         final SyncerThread syncer = oneThread ? null : new SyncerThread(journal.syncer());
         final long before = journal.durablePosition();
-        appendWhatIsFree(Long.MAX_VALUE);
+        appendForIdleAppenders(Long.MAX_VALUE);
         long position = awaitForce(before);
         final long fromNs = System.nanoTime();
         long commands = 0;
-        for (int i = 0; i < FORCES_OF_A_ROUND; i++)
+        for (int i = 0; i < FORCES_PER_ROUND; i++)
         {
-            commands += appendWhatIsFree(position);
+            commands += appendForIdleAppenders(position);
             position = awaitForce(position);
         }
         done.journalNs += System.nanoTime() - fromNs;
-        done.forces += FORCES_OF_A_ROUND;
+        done.forces += FORCES_PER_ROUND;
         done.commands += commands;
         if (syncer != null)
         {
             // Otherwise the syncer would keep polling while the plain file is measured.
             syncer.close();
         }
-        forcePlain((int)(RECORD_LENGTH * commands / FORCES_OF_A_ROUND), done);
+        forcePlain((int)(RECORD_LENGTH * commands / FORCES_PER_ROUND), done);
         return position;
     }
 
@@ -172,7 +172,7 @@ public class GroupCommitBenchmark
         return now;
     }
 
-    private int appendWhatIsFree(final long durablePosition)
+    private int appendForIdleAppenders(final long durablePosition)
     {
         int commands = 0;
         for (int i = 0; i < appenders; i++)
@@ -189,7 +189,7 @@ public class GroupCommitBenchmark
     private void forcePlain(final int length, final Done done) throws IOException
     {
         final long fromNs = System.nanoTime();
-        for (int i = 0; i < FORCES_OF_A_ROUND; i++)
+        for (int i = 0; i < FORCES_PER_ROUND; i++)
         {
             if (plainPosition + length > PLAIN_LENGTH)
             {
@@ -199,6 +199,6 @@ public class GroupCommitBenchmark
             plain.force(false);
         }
         done.plainNs += System.nanoTime() - fromNs;
-        done.plainForces += FORCES_OF_A_ROUND;
+        done.plainForces += FORCES_PER_ROUND;
     }
 }

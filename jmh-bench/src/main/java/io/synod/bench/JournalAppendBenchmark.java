@@ -71,7 +71,7 @@ public class JournalAppendBenchmark
     private BenchDirectory directory;
     private byte[] record;
 
-    /** A journal whose single segment holds all commands. */
+    /** A journal whose single segment is large enough for all commands. */
     @State(Scope.Thread)
     public static class Ready extends AnyJournal
     {
@@ -157,16 +157,6 @@ public class JournalAppendBenchmark
             BufferUtil.free(mapped);
             channel.close();
         }
-
-        UnsafeBuffer buffer()
-        {
-            return buffer;
-        }
-
-        FileChannel channel()
-        {
-            return channel;
-        }
     }
 
     @State(Scope.Thread)
@@ -230,8 +220,8 @@ public class JournalAppendBenchmark
         {
             crc.reset();
             crc.update(record, 0, record.length);
-            plain.buffer().putBytes(offset, record);
-            plain.buffer().putInt(offset, (int)crc.getValue());
+            plain.buffer.putBytes(offset, record);
+            plain.buffer.putInt(offset, (int)crc.getValue());
             offset += record.length;
         }
         return crc.getValue();
@@ -245,7 +235,7 @@ public class JournalAppendBenchmark
         long position = 0;
         for (int i = 0; i < COMMANDS; i += batch)
         {
-            position += plain.channel().write(direct.clear(), position);
+            position += plain.channel.write(direct.clear(), position);
         }
         return position;
     }

@@ -41,20 +41,14 @@ public class RecoveryBenchmark
     public void append() throws IOException
     {
         directory = new BenchDirectory();
-        try (MappedJournal journal = directory.openJournal(SEGMENT_LENGTH, Durability.WRITTEN))
+        final MappedJournal journal = directory.openJournal(SEGMENT_LENGTH, Durability.WRITTEN);
+        final SyncerThread syncer = new SyncerThread(journal.syncer());
+        try (journal; syncer)
         {
             final BatchAppender appender = new BatchAppender(journal);
-            final SyncerThread syncer = new SyncerThread(journal.syncer());
-            try
+            while (appender.append(COMMANDS) < JOURNAL_LENGTH)
             {
-                while (appender.append(COMMANDS) < JOURNAL_LENGTH)
-                {
-                    journal.durablePosition();
-                }
-            }
-            finally
-            {
-                syncer.close();
+                journal.durablePosition();
             }
         }
     }
@@ -69,10 +63,9 @@ public class RecoveryBenchmark
     @Benchmark
     public long scan()
     {
-        final Looker looker = new Looker();
         try (JournalInspection journal = JournalInspection.open(directory.path().resolve("journal")))
         {
-            journal.scan(looker);
+            journal.scan(new IgnoringHandler());
             return journal.tailPosition();
         }
     }
@@ -88,7 +81,7 @@ public class RecoveryBenchmark
     }
 
     /** Ignores all records. */
-    private static final class Looker implements InspectionHandler
+    private static final class IgnoringHandler implements InspectionHandler
     {
         @Override
         public boolean onRecord(final InspectedRecord record)

@@ -62,7 +62,6 @@ public class ReplicaBenchmark extends AverageTimeBenchmark
         cluster = new RingCluster(3, COMMAND_LENGTH);
         command = new UnsafeBuffer(new byte[COMMAND_LENGTH]);
         session = cluster.openSession();
-        requests = 0;
     }
 
     /** Eight slots in flight. */

@@ -4,6 +4,7 @@ package io.synod.bench;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.journal.Syncer;
+import io.synod.support.Daemon;
 
 /** Runs a journal's syncer until it is closed. It yields between polls, because it has no dedicated core. */
 final class SyncerThread implements AutoCloseable
@@ -13,7 +14,7 @@ final class SyncerThread implements AutoCloseable
 
     SyncerThread(final Syncer syncer)
     {
-        thread = new Thread(() ->
+        thread = Daemon.start("syncer", () ->
         {
             while (!isClosed)
             {
@@ -22,21 +23,13 @@ final class SyncerThread implements AutoCloseable
                     YieldingIdleStrategy.INSTANCE.idle();
                 }
             }
-        }, "syncer");
-        thread.start();
+        });
     }
 
     @Override
     public void close()
     {
         isClosed = true;
-        try
-        {
-            thread.join();
-        }
-        catch (final InterruptedException e)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.joinUninterruptibly(thread);
     }
 }

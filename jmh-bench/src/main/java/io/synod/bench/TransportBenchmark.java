@@ -41,7 +41,7 @@ public class TransportBenchmark extends AverageTimeBenchmark
     private static final int FRAME_LENGTH = 16 << 10;
     private static final int HEAD_LENGTH = 64;
     private static final int FRAGMENT_LIMIT = 256;
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     public enum Offload
     {
@@ -57,15 +57,15 @@ public class TransportBenchmark extends AverageTimeBenchmark
     private final UnsafeBuffer frame = new UnsafeBuffer(ByteBuffer.allocateDirect(FRAME_LENGTH));
     private final FrameHandler handler = this::onFrame;
     private BenchDirectory directory;
-    private End sender;
-    private End receiver;
+    private Endpoint sender;
+    private Endpoint receiver;
     private long sentBytes;
     private long receivedBytes;
 
     /** One member's driver and channels. */
-    private record End(TransportDriver driver, PeerChannels peers) implements AutoCloseable
+    private record Endpoint(TransportDriver driver, PeerChannels peers) implements AutoCloseable
     {
-        static End open(
+        static Endpoint open(
             final TransportConfig config, final MemberAddresses members, final int memberId, final boolean hasOffload)
         {
             System.setProperty(OFFLOAD_PROPERTY, Boolean.toString(hasOffload));
@@ -74,7 +74,7 @@ public class TransportBenchmark extends AverageTimeBenchmark
                 final TransportDriver driver = TransportDriver.launch(config, Throwable::printStackTrace);
                 driver.busy(true);
                 final ListenAddress own = ListenAddress.of(members.address(memberId), "");
-                return new End(driver, new PeerChannels(driver, config, members, own));
+                return new Endpoint(driver, new PeerChannels(driver, config, members, own));
             }
             finally
             {
@@ -107,10 +107,10 @@ public class TransportBenchmark extends AverageTimeBenchmark
         final int[] ports = LoopbackPorts.find(2);
         final MemberAddresses members = MemberAddresses.parse("0=127.0.0.1:" + ports[0] + ",1=127.0.0.1:" + ports[1]);
         final boolean senderOffloads = offload == Offload.SENDER || offload == Offload.BOTH;
-        sender = End.open(config, members, 0, senderOffloads);
-        receiver = End.open(config, members, 1, offload == Offload.RECEIVER || offload == Offload.BOTH);
+        sender = Endpoint.open(config, members, 0, senderOffloads);
+        receiver = Endpoint.open(config, members, 1, offload == Offload.RECEIVER || offload == Offload.BOTH);
 
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (receivedBytes == 0 || sender.peers.links().isEmpty())
         {
             transfer();
@@ -135,7 +135,7 @@ public class TransportBenchmark extends AverageTimeBenchmark
     public long transfer()
     {
         final long limit = sentBytes + (KIB_PER_TRANSFER << 10);
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (receivedBytes < limit)
         {
             while (sentBytes < limit &&

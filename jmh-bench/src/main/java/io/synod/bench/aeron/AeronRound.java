@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.aeron;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
+
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.support.Daemon;
 
 /**
- * The upper bound for any replicated system built on Aeron. A command takes the same hops as in such a system: client
- * to leader, to the followers, back to the leader, and back to the client once a majority has it. There is no disk and
- * no election: member 0 leads. Each process has one thread.
+ * Measures plain Aeron round trips, as an upper bound for the performance of any replicated system built on Aeron. A
+ * command takes the same hops as in such a system: client to leader, to the followers, back to the leader, and back to
+ * the client once a majority has it. There is no disk and no election: member 0 leads. Each process has one thread.
  */
 public final class AeronRound implements Contender
 {
@@ -52,26 +57,48 @@ public final class AeronRound implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId)
     {
-        return RoundMember.start(setup, memberId);
+        final AtomicBoolean isClosed = new AtomicBoolean();
+        final Thread thread = Daemon.start("aeron-round-" + memberId, () -> run(setup, memberId, isClosed));
+        return Member.of(() -> memberId == LEADER_ID, () ->
+        {
+            isClosed.set(true);
+            Daemon.joinUninterruptibly(thread);
+        });
+    }
+
+    /** Runs a member's driver and its leader or follower role. It yields when idle, like a node in idle mode YIELD. */
+    private static void run(final ClusterSetup setup, final int memberId, final AtomicBoolean isClosed)
+    {
+        try (OneThreadDriver driver = new OneThreadDriver(setup, memberId))
+        {
+            final IntSupplier role = memberId == LEADER_ID ? new RoundLeader(driver.aeron(), setup)::doWork :
+                new RoundFollower(driver.aeron(), setup, memberId)::doWork;
+            while (!isClosed.get())
+            {
+                // Run the driver first, so that received messages are handled at once. It sends the responses in the
+                // next iteration.
+                YieldingIdleStrategy.INSTANCE.idle(driver.doWork() + role.getAsInt());
+            }
+        }
     }
 
     @Override
     public Client connect(final ClusterSetup setup)
     {
-        return RoundClient.connect(setup);
+        return new RoundClient(setup);
     }
 
     static String channel(final ClusterSetup setup, final int processId)
     {
         return new ChannelUriStringBuilder()
             .media(CommonContext.UDP_MEDIA)
-            .endpoint("127.0.0.1:" + setup.port(processId))
+            .endpoint(setup.address(processId, 0))
             .termLength(TERM_LENGTH)
             .mtu(setup.mtuLength())
             .build();
     }
 
-    static boolean isTaken(final long position)
+    static boolean isAccepted(final long position)
     {
         if (position == ExclusivePublication.CLOSED || position == ExclusivePublication.MAX_POSITION_EXCEEDED)
         {

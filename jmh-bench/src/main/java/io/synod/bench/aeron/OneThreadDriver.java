@@ -36,41 +36,35 @@ public final class OneThreadDriver implements AutoCloseable
     private final AgentInvoker driverInvoker;
     private final AgentInvoker clientInvoker;
 
-    private OneThreadDriver(final MediaDriver driver)
-    {
-        this.driver = driver;
-        driverInvoker = driver.sharedAgentInvoker();
-        aeron = Aeron.connect(new Aeron.Context()
-            .aeronDirectoryName(driver.aeronDirectoryName())
-            .useConductorAgentInvoker(true)
-            .driverAgentInvoker(driverInvoker)
-            .clientLock(NoOpLock.INSTANCE)
-            .driverTimeoutMs(TIMEOUT_MS)
-            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
-        clientInvoker = aeron.conductorAgentInvoker();
-    }
-
     /**
      * Starts a driver that the caller runs with {@link #doWork()}. The id is a member's id, or {@code members} for
      * the client.
      */
-    public static OneThreadDriver launch(final ClusterSetup setup, final int processId)
+    public OneThreadDriver(final ClusterSetup setup, final int processId)
     {
-        final MediaDriver driver = MediaDriver.launch(context(setup, processId).threadingMode(ThreadingMode.INVOKER));
+        driver = MediaDriver.launch(context(setup, processId).threadingMode(ThreadingMode.INVOKER));
+        driverInvoker = driver.sharedAgentInvoker();
         try
         {
-            return new OneThreadDriver(driver);
+            aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(driver.aeronDirectoryName())
+                .useConductorAgentInvoker(true)
+                .driverAgentInvoker(driverInvoker)
+                .clientLock(NoOpLock.INSTANCE)
+                .driverTimeoutMs(TIMEOUT_MS)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE));
         }
         catch (final RuntimeException ex)
         {
             CloseHelper.quietClose(driver);
             throw ex;
         }
+        clientInvoker = aeron.conductorAgentInvoker();
     }
 
     /**
      * Returns driver options for low latency on a machine with few cores. The caller must still set the threading mode.
-     * {@code processId} is as for {@link #launch}.
+     * {@code processId} is as for the constructor.
      */
     public static MediaDriver.Context context(final ClusterSetup setup, final int processId)
     {

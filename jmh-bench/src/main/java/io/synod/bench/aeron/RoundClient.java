@@ -28,25 +28,18 @@ final class RoundClient implements Client
     private final FragmentAssembler handler = new FragmentAssembler(this::onAck);
     private final BufferClaim claim = new BufferClaim();
     private long ackedThrough = -1;
-    private long toldThrough = -1;
+    private long reportedThrough = -1;
 
-    private RoundClient(final OneThreadDriver driver, final ClusterSetup setup)
+    RoundClient(final ClusterSetup setup)
     {
-        this.driver = driver;
-        acks = driver.aeron().addSubscription(
-            AeronRound.channel(setup, setup.members()), AeronRound.ACKS_STREAM_ID);
-        commands = driver.aeron().addExclusivePublication(
-            AeronRound.channel(setup, AeronRound.LEADER_ID), AeronRound.COMMANDS_STREAM_ID);
-    }
-
-    static RoundClient connect(final ClusterSetup setup)
-    {
-        final OneThreadDriver driver = OneThreadDriver.launch(setup, setup.members());
+        driver = new OneThreadDriver(setup, setup.members());
         try
         {
-            final RoundClient client = new RoundClient(driver, setup);
-            client.awaitLeader();
-            return client;
+            acks = driver.aeron().addSubscription(
+                AeronRound.channel(setup, setup.members()), AeronRound.ACKS_STREAM_ID);
+            commands = driver.aeron().addExclusivePublication(
+                AeronRound.channel(setup, AeronRound.LEADER_ID), AeronRound.COMMANDS_STREAM_ID);
+            awaitLeader();
         }
         catch (final RuntimeException ex)
         {
@@ -73,9 +66,9 @@ final class RoundClient implements Client
     {
         if (length > commands.maxPayloadLength())
         {
-            return AeronRound.isTaken(commands.offer(command, 0, length));
+            return AeronRound.isAccepted(commands.offer(command, 0, length));
         }
-        if (!AeronRound.isTaken(commands.tryClaim(length, claim)))
+        if (!AeronRound.isAccepted(commands.tryClaim(length, claim)))
         {
             return false;
         }
@@ -88,9 +81,9 @@ final class RoundClient implements Client
     public int poll(final Acks listener)
     {
         final int work = driver.doWork() + acks.poll(handler, FRAGMENT_LIMIT);
-        while (toldThrough < ackedThrough)
+        while (reportedThrough < ackedThrough)
         {
-            listener.onAck(++toldThrough);
+            listener.onAck(++reportedThrough);
         }
         return work;
     }

@@ -11,8 +11,10 @@ import org.agrona.DirectBuffer;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Receives copies, and sends one cumulative receipt for all that arrived in a step. */
-final class RoundFollower implements RoundPart
+/**
+ * A follower of {@link AeronRound}. It receives commands from the leader, and sends one cumulative receipt per poll.
+ */
+final class RoundFollower
 {
     /** Large enough that one receipt covers many copies, and small enough that it is sent soon. */
     private static final int FRAGMENT_LIMIT = 64;
@@ -23,7 +25,7 @@ final class RoundFollower implements RoundPart
     private final FragmentAssembler handler = new FragmentAssembler(this::onCopy);
     private final BufferClaim claim = new BufferClaim();
     private long receivedThrough;
-    private long toldThrough;
+    private long reportedThrough;
 
     RoundFollower(final Aeron aeron, final ClusterSetup setup, final int memberId)
     {
@@ -33,17 +35,16 @@ final class RoundFollower implements RoundPart
             AeronRound.channel(setup, AeronRound.LEADER_ID), AeronRound.RECEIPTS_STREAM_ID);
     }
 
-    @Override
-    public int doWork()
+    int doWork()
     {
         int work = copies.poll(handler, FRAGMENT_LIMIT);
-        if (toldThrough < receivedThrough &&
-            AeronRound.isTaken(receipts.tryClaim(2 * AeronRound.NUMBER_LENGTH, claim)))
+        if (reportedThrough < receivedThrough &&
+            AeronRound.isAccepted(receipts.tryClaim(2 * AeronRound.NUMBER_LENGTH, claim)))
         {
             claim.buffer().putLong(claim.offset(), memberId);
             claim.buffer().putLong(claim.offset() + AeronRound.NUMBER_LENGTH, receivedThrough);
             claim.commit();
-            toldThrough = receivedThrough;
+            reportedThrough = receivedThrough;
             work++;
         }
         return work;

@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.bench.system.ClusterSetup;
 
 /** Numbers the commands, copies each to all followers, and reports to the client how many a majority has received. */
-final class RoundLeader implements RoundPart
+final class RoundLeader
 {
     private static final int FRAGMENT_LIMIT = 64;
 
@@ -59,19 +59,18 @@ final class RoundLeader implements RoundPart
         ranked = new long[copies.length];
     }
 
-    @Override
-    public int doWork()
+    int doWork()
     {
         if (acks == null)
         {
-            return meet();
+            return connectClient();
         }
         return receipts.poll(receiptHandler, FRAGMENT_LIMIT) + ack() +
             commands.controlledPoll(commandHandler, FRAGMENT_LIMIT);
     }
 
     /** Connects to the client only once all followers are connected, because earlier copies would be lost. */
-    private int meet()
+    private int connectClient()
     {
         for (final ExclusivePublication copy : copies)
         {
@@ -120,10 +119,10 @@ final class RoundLeader implements RoundPart
         if (copyLength > copy.maxPayloadLength())
         {
             number.putLong(0, next);
-            return AeronRound.isTaken(
+            return AeronRound.isAccepted(
                 copy.offer(number, 0, AeronRound.NUMBER_LENGTH, buffer, offset, length, null));
         }
-        if (!AeronRound.isTaken(copy.tryClaim(copyLength, claim)))
+        if (!AeronRound.isAccepted(copy.tryClaim(copyLength, claim)))
         {
             return false;
         }
@@ -145,7 +144,7 @@ final class RoundLeader implements RoundPart
         Arrays.sort(ranked);
         // Half of the followers form a majority with the leader, so take the lowest of the more advanced half.
         final long majorityThrough = ranked.length == 0 ? lastNumber : ranked[ranked.length / 2];
-        if (majorityThrough > ackedThrough && AeronRound.isTaken(acks.tryClaim(AeronRound.NUMBER_LENGTH, claim)))
+        if (majorityThrough > ackedThrough && AeronRound.isAccepted(acks.tryClaim(AeronRound.NUMBER_LENGTH, claim)))
         {
             claim.buffer().putLong(claim.offset(), majorityThrough - beforeClient);
             claim.commit();

@@ -10,7 +10,10 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** The lower bound for the latency of one command in flight. It has no elections, checksums or retransmission. */
+/**
+ * A minimal replicated system that shows the lower bound for the latency of one command in flight. It has no elections,
+ * checksums or retransmission.
+ */
 public final class Floor implements Contender
 {
     public static final String NAME = "floor";
@@ -43,7 +46,7 @@ public final class Floor implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
     {
-        return FloorMember.start(setup, memberId);
+        return new FloorMember(setup, memberId);
     }
 
     @Override

@@ -13,10 +13,11 @@ import org.agrona.CloseHelper;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
+import io.synod.support.Daemon;
 
 /**
- * The leader forwards each command, and responds once a majority has voted. Every member stores a command before it
- * votes. As in Synod, the leader syncs on a second thread.
+ * A member of the {@link Floor} benchmark. The leader forwards each command, and responds once a majority has voted.
+ * Every member stores a command before it votes. As in Synod, the leader syncs on a second thread.
  */
 final class FloorMember implements Member
 {
@@ -35,7 +36,7 @@ final class FloorMember implements Member
     private volatile boolean isClosed;
     private int position;
 
-    private FloorMember(final ClusterSetup setup, final int memberId) throws IOException
+    FloorMember(final ClusterSetup setup, final int memberId) throws IOException
     {
         this.setup = setup;
         this.memberId = memberId;
@@ -47,22 +48,16 @@ final class FloorMember implements Member
         }
         file.force(true);
         socket = new FloorSocket(setup, memberId);
-    }
-
-    static FloorMember start(final ClusterSetup setup, final int memberId) throws IOException
-    {
-        final FloorMember member = new FloorMember(setup, memberId);
-        if (member.isLeader())
+        if (isLeader())
         {
-            member.startThread("floor-syncer", member::syncOwn);
+            startThread("floor-syncer", this::syncOnLeader);
         }
-        member.startThread("floor-member", member.isLeader() ? member::lead : member::follow);
-        return member;
+        startThread("floor-member", isLeader() ? this::lead : this::follow);
     }
 
     private void startThread(final String name, final Callable<Void> loop)
     {
-        final Thread thread = new Thread(() ->
+        Daemon.start(name, () ->
         {
             try
             {
@@ -75,9 +70,7 @@ final class FloorMember implements Member
                     throw new IllegalStateException(ex);
                 }
             }
-        }, name);
-        thread.setDaemon(true);
-        thread.start();
+        });
     }
 
     private Void lead() throws IOException
@@ -109,7 +102,7 @@ final class FloorMember implements Member
         return null;
     }
 
-    private Void syncOwn() throws IOException, InterruptedException
+    private Void syncOnLeader() throws IOException, InterruptedException
     {
         long votedNumber = -1;
         while (!isClosed)

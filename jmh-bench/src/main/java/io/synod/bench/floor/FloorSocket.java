@@ -43,7 +43,7 @@ final class FloorSocket implements AutoCloseable
         channel.bind(addresses[id]).configureBlocking(false).register(selector, SelectionKey.OP_READ);
     }
 
-    /** Any thread may call this. */
+    /** Sends a datagram to the member or client with the id {@code to}. Any thread may call this. */
     void send(final int to, final byte kind, final long number, final int bodyLength)
     {
         try

@@ -16,11 +16,13 @@ import java.util.function.Predicate;
 import io.synod.bench.pause.CpuTime;
 import io.synod.testkit.JavaProcess;
 
-/** A process that reads requests from its standard input, and responds on its standard output. Errors go to a log. */
+/**
+ * A child process that reads requests from its standard input, and responds on its standard output. Errors go to a log.
+ */
 public final class Child extends JavaProcess implements AutoCloseable
 {
     /** The longest wait for a process to start, or to respond. */
-    public static final Duration PATIENCE = Duration.ofSeconds(90);
+    public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final String EXITED = "(exited)";
     private static final long EXIT_SECONDS = 20;
@@ -28,7 +30,7 @@ public final class Child extends JavaProcess implements AutoCloseable
     private final Path log;
     private BlockingQueue<String> output;
 
-    /** Does not start the process. */
+    /** Creates the handle, without starting the process. */
     public Child(final Path log)
     {
         super(log.toString(), log);
@@ -59,7 +61,7 @@ public final class Child extends JavaProcess implements AutoCloseable
     }
 
     /** Sends a request, and does not wait for a response. */
-    public void tell(final String request)
+    public void send(final String request)
     {
         try
         {
@@ -74,8 +76,8 @@ public final class Child extends JavaProcess implements AutoCloseable
     /** Sends a request, and returns the next line of output. */
     public String ask(final String request)
     {
-        tell(request);
-        return await("", PATIENCE);
+        send(request);
+        return await("", TIMEOUT);
     }
 
     public long askNumber(final String request)
@@ -86,7 +88,7 @@ public final class Child extends JavaProcess implements AutoCloseable
     /** Waits until the process reports that it has started. */
     public void awaitRunning()
     {
-        await(Requests.RUNNING, PATIENCE);
+        await(Requests.RUNNING, TIMEOUT);
     }
 
     /** Skips output up to a line with this prefix, and returns the rest of that line. */
@@ -121,7 +123,7 @@ public final class Child extends JavaProcess implements AutoCloseable
         }
     }
 
-    /** Returns null if no line matches in time. */
+    /** Reads output until a line matches, and returns that line; null if none matches in time. */
     private String readUntil(final Predicate<String> isWanted, final Duration limit)
     {
         final long deadlineNs = System.nanoTime() + limit.toNanos();

@@ -15,8 +15,8 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.bench.system.Client;
 
 /**
- * A client's process. It runs one {@link #LOAD} after the other. For each, it warms up, prints {@link #BEGIN} and
- * {@link #END} around the measured time, and then prints {@link #DONE}.
+ * The main class of a client process. It runs one {@link #LOAD} after the other. For each, it warms up, prints {@link
+ * #BEGIN} and {@link #END} around the measured time, and then prints {@link #DONE}.
  */
 public final class ClientMain
 {
@@ -24,7 +24,10 @@ public final class ClientMain
     public static final String LOAD = "LOAD ";
     /** A request during a warm-up, and the prefix of the response: the number of commands acknowledged so far. */
     public static final String PROGRESS = "PROGRESS ";
-    /** A request, sent during a warm-up, to use the load's own window from now on. */
+    /**
+     * A request, sent during a warm-up, to reduce the commands in flight from {@link Load#WARM_WINDOW} to the load's
+     * window.
+     */
     public static final String NARROW = "NARROW";
     /** The request that ends a warm-up of {@link Load#UNTIL_WARM}. */
     public static final String MEASURE = "MEASURE";
@@ -170,8 +173,7 @@ public final class ClientMain
         {
             idle.idle(pump.drain());
         }
-        System.out.println(DONE + new ClientResult(pump.acksThatCount(), pump.neverAcked(), pump.longestGapNs(),
-            pump.rateSpread(), usedNs, allocated, pump.latencies(), pump.gapsNs()).toLine());
+        System.out.println(DONE + pump.result(usedNs, allocated).toLine());
     }
 
     private void runUntil(final Pump pump, final long untilNs)
@@ -179,7 +181,7 @@ public final class ClientMain
         long nowNs = System.nanoTime();
         while (nowNs - untilNs < 0 && !isStopping && warmUpRequests.isEmpty())
         {
-            idle.idle(pump.turn(nowNs));
+            idle.idle(pump.doWork(nowNs));
             nowNs = System.nanoTime();
             if (load.kind() == Load.Kind.FAIL_OVER)
             {

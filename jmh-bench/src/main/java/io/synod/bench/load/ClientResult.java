@@ -18,7 +18,7 @@ import org.HdrHistogram.Histogram;
  * @param acks       acknowledgements during the measurement.
  * @param neverAcked commands that were due, and were never acknowledged.
  * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
- * @param allocated  bytes in the client's heap.
+ * @param allocated bytes allocated in the client's heap.
  * @param latencies  in nanoseconds.
  * @param gapsNs     the start and end of each gap between acknowledgements of at least {@link #MIN_GAP_NS}.
  */

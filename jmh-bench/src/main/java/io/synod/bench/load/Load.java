@@ -31,9 +31,9 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     /** How a client paces itself. */
     public enum Kind
     {
-        /** As fast as the window allows. Latency counts from the offer. */
+        /** As fast as the window allows. Latency is measured from the offer. */
         WINDOW,
-        /** At a fixed rate, whatever the cluster does. Latency counts from the scheduled time. */
+        /** At a fixed rate, whatever the cluster does. Latency is measured from the scheduled time. */
         OPEN,
         /** At a fixed rate, while the leader is killed. */
         FAIL_OVER

@@ -3,7 +3,10 @@ package io.synod.bench.load;
 
 import io.synod.bench.system.Member;
 
-/** A member's process. It responds to {@link #ALLOCATED} with a number, and to {@link #LEADS} with true or false. */
+/**
+ * The main class of a member process. It responds to {@link #ALLOCATED} with a number, and to {@link #LEADS} with true
+ * or false.
+ */
 public final class MemberMain
 {
     /** Asks for the bytes that the member's threads have allocated so far. */

@@ -2,7 +2,6 @@
 package io.synod.bench.load;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 
@@ -20,8 +19,8 @@ final class Pump implements Client.Acks
 {
     /** Commands offered in a row before acknowledgements are polled again. */
     private static final int BURST = 64;
-    /** The last of this many parts of a fixed warm-up runs with the load's own window. */
-    private static final int LAST_PART = 4;
+    /** A fixed warm-up is divided into this many parts. Only the last uses the load's window; see {@link #narrow}. */
+    private static final int WARM_UP_PARTS = 4;
     /** The measured time is divided into this many parts, to detect an unsteady rate. */
     private static final int PARTS = 4;
     private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -38,7 +37,7 @@ final class Pump implements Client.Acks
     private final long partNs;
     private final long[] acksByPart = new long[PARTS];
     private final Histogram latencies = new Histogram(HIGHEST_NS, 3);
-    /** Preallocated for more than a long run needs, so that nothing is allocated during the run. */
+    /** See {@link ClientResult#gapsNs}. It is preallocated, so that even a long run allocates nothing. */
     private final LongArrayList gapsNs = new LongArrayList(1 << 16, 0);
     private final long[] stampsNs = new long[Load.MAX_WINDOW];
     private final boolean[] isAcked = new boolean[Load.MAX_WINDOW];
@@ -47,7 +46,7 @@ final class Pump implements Client.Acks
     private long fromNs;
     private long toNs;
     private long offered;
-    /** The number of commands whose scheduled time has been used. */
+    /** The number of commands of this load's schedule that have been offered. */
     private long scheduled;
     /** All commands before this number are acknowledged. */
     private long ackedThrough;
@@ -72,7 +71,7 @@ final class Pump implements Client.Acks
         this.startNs = startNs;
         this.intervalNs = 1e9 / load.rate();
         this.fromNs = startNs + load.warmUpSeconds() * 1_000_000_000L;
-        this.warmNs = fromNs - load.warmUpSeconds() * 1_000_000_000L / LAST_PART;
+        this.warmNs = fromNs - load.warmUpSeconds() * 1_000_000_000L / WARM_UP_PARTS;
         this.toNs = fromNs + load.seconds() * 1_000_000_000L;
         this.lastAckNs = startNs;
         command = new UnsafeBuffer(new byte[load.payload()]);
@@ -96,7 +95,7 @@ final class Pump implements Client.Acks
     }
 
     /** One iteration: offers the commands that are due, and polls for acknowledgements. */
-    int turn(final long atNs)
+    int doWork(final long atNs)
     {
         return poll(offerDue(atNs), atNs);
     }
@@ -203,7 +202,7 @@ final class Pump implements Client.Acks
         }
     }
 
-    /** The leader was killed. Recovery ends when a command offered after this time is acknowledged. */
+    /** Records that the leader was killed. Recovery ends when a command offered after this time is acknowledged. */
     void onLeaderKilled(final long atNs)
     {
         recoveredNs = 0;
@@ -231,43 +230,17 @@ final class Pump implements Client.Acks
         return offered - acks;
     }
 
-    /** The latencies. They include late commands, but not commands that were never acknowledged. */
-    Histogram latencies()
-    {
-        return latencies;
-    }
-
-    long acksThatCount()
-    {
-        return Arrays.stream(acksByPart).sum();
-    }
-
-    /** The fastest quarter of the measured time minus the slowest, as a share of their mean rate. */
-    double rateSpread()
-    {
-        final LongSummaryStatistics parts = Arrays.stream(acksByPart).summaryStatistics();
-        return parts.getSum() == 0 ? 0 : (parts.getMax() - parts.getMin()) / parts.getAverage();
-    }
-
     /** Commands acknowledged since the client connected. */
     long acks()
     {
         return acks;
     }
 
-    /** See {@link ClientResult#gapsNs}. */
-    List<Long> gapsNs()
-    {
-        return gapsNs;
-    }
-
-    long longestGapNs()
-    {
-        return longestGapNs;
-    }
-
-    /** The number of unacknowledged commands, including those that were due but never offered. Call it at the end. */
-    long neverAcked()
+    /**
+     * Returns what was measured. Call it at the end of the load. The latencies include late commands, and commands that
+     * were due but never offered count as never acknowledged.
+     */
+    ClientResult result(final long cpuNs, final long allocated)
     {
         long neverOffered = 0;
         while (load.kind() == Load.Kind.OPEN && isDue(toNs - 1))
@@ -275,6 +248,9 @@ final class Pump implements Client.Acks
             scheduled++;
             neverOffered++;
         }
-        return offered - acks + neverOffered;
+        final LongSummaryStatistics parts = Arrays.stream(acksByPart).summaryStatistics();
+        final double rateSpread = parts.getSum() == 0 ? 0 : (parts.getMax() - parts.getMin()) / parts.getAverage();
+        return new ClientResult(
+            parts.getSum(), inFlight() + neverOffered, longestGapNs, rateSpread, cpuNs, allocated, latencies, gapsNs);
     }
 }

@@ -10,7 +10,10 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 
-/** What each process must know about its cluster. On the command line, it follows the process's own argument. */
+/**
+ * The description of a cluster that is passed to each of its processes. On the command line, it follows the first
+ * argument, which is specific to the process.
+ */
 public record RunSpec(String contender, ClusterSetup setup)
 {
     private static final int FIRST_OPTION = 8;

@@ -18,9 +18,10 @@ import io.synod.bench.load.Child;
 import io.synod.bench.load.RunFailure;
 
 /**
- * Six hosts, each a network namespace. Hosts 0 to 2 are for the members, each in a separate region. {@link #NEAR} has a
- * direct link to host 0, and {@link #PRIVATE} reaches the others only through NAT in a fourth region. All other traffic
- * passes through the relay. Nothing changes in the machine's own namespace, and nothing outlives the processes.
+ * An emulated wide-area network of six hosts, each a network namespace. Hosts 0 to 2 are for the members, each in a
+ * separate region. {@link #NEAR} has a direct link to host 0, and {@link #PRIVATE} reaches the others only through NAT
+ * in a fourth region. All other traffic passes through the relay, a process that adds delay, loss and bandwidth limits.
+ * Nothing changes in the machine's own namespace, and nothing outlives the processes.
  */
 public final class Rig implements AutoCloseable
 {
@@ -49,7 +50,7 @@ public final class Rig implements AutoCloseable
     private Rig(final Child relay)
     {
         this.relay = relay;
-        descriptors = relay.await("", Child.PATIENCE).split(" ");
+        descriptors = relay.await("", Child.TIMEOUT).split(" ");
     }
 
     /**

@@ -17,7 +17,8 @@ import io.synod.node.SynodNode;
 import io.synod.transport.client.MemberChange;
 
 /**
- * A member's process. It prints {@code RUNNING}, exits when its input ends, and answers each request with a number:
+ * The main class of a member process in a {@link Rig}. It prints {@code RUNNING}, exits when its input ends, and
+ * answers each request with a number:
  * <ul>
  * <li>{@code decided}: the last decided sequence;
  * <li>{@code restored}: the bytes that its state machine has read from a snapshot;

@@ -20,7 +20,8 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
 /**
- * A client's process. It exits when its input ends, and answers each request with a line:
+ * The main class of a client process in a {@link Rig}. It exits when its input ends, and answers each request with a
+ * line:
  * <ul>
  * <li>{@code write LENGTH IN_FLIGHT PER_SECOND} starts a load; a rate of 0 means no limit;
  * <li>{@code mark} returns the {@link Interval} since the previous mark or the start of the load;
@@ -53,7 +54,8 @@ public final class RigWriter implements Client.Acks
     /**
      * The acknowledgements between two marks.
      *
-     * @param medianGapNs between polls that returned acknowledgements; with one command in flight, its latency.
+     * @param medianGapNs the median time between polls that returned acknowledgements. With one command in flight, this
+     *     is the latency.
      * @param longestGapNs includes the time from the last acknowledgement to the mark.
      */
     public record Interval(long commands, long durationNs, long medianGapNs, long longestGapNs)

@@ -21,7 +21,7 @@ import io.synod.node.SynodClient;
 final class Sessions implements Client, AckHandler
 {
     private static final int APPENDERS = 32;
-    /** The default of {@code limits.rememberedRequests}. An appender accepts more commands, but holds them back. */
+    /** The default of {@code limits.rememberedRequests}. An appender accepts more commands, but defers them. */
     private static final int PER_SESSION = 1024;
 
     private final SynodClient client;
@@ -72,9 +72,9 @@ final class Sessions implements Client, AckHandler
     }
 
     @Override
-    public int poll(final Acks toTell)
+    public int poll(final Acks listener)
     {
-        acks = toTell;
+        acks = listener;
         int work = 0;
         for (int i = 0; i < opened; i++)
         {

@@ -4,18 +4,12 @@ package io.synod.bench.network;
 import java.util.Arrays;
 
 /** The relay's counters, either since its start or as the difference of two readings. */
-public final class Traffic
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+public record Traffic(long[] counters)
 {
     private static final int DELIVERED = 0;
     private static final int LATE_NS = 1;
     private static final int FIRST_LINK = 2;
-
-    private final long[] counters;
-
-    Traffic(final long[] counters)
-    {
-        this.counters = counters;
-    }
 
     /** Returns what was counted after an earlier reading. */
     public Traffic since(final Traffic earlier)

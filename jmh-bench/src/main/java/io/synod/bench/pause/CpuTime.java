@@ -66,7 +66,9 @@ public record CpuTime(long userNs, long systemNs)
         }
     }
 
-    /** The name, in parentheses, may itself contain spaces and parentheses. */
+    /**
+     * Parses a {@code stat} file. The process name in it, in parentheses, may itself contain spaces and parentheses.
+     */
     static CpuTime parse(final String stat)
     {
         if (stat.isEmpty())

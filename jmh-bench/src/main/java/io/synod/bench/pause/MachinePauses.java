@@ -4,6 +4,8 @@ package io.synod.bench.pause;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.synod.support.Daemon;
+
 /**
  * Measures the pauses that the machine causes, as jHiccup (G. Tene) does: by how much a thread oversleeps a
  * millisecond. Garbage collections and other safepoints of this JVM count as the machine's, so no other heavy work may
@@ -13,27 +15,19 @@ public final class MachinePauses implements AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final Thread thread = new Thread(this::measure, "machine-pauses");
-    private volatile boolean isOver;
+    private volatile boolean isClosed;
     private volatile long longestNs;
 
-    private MachinePauses()
+    /** Starts measuring, until this object is closed. */
+    public MachinePauses()
     {
-        thread.setDaemon(true);
-    }
-
-    /** Starts measuring, until the result is closed. */
-    public static MachinePauses start()
-    {
-        final MachinePauses pauses = new MachinePauses();
-        pauses.thread.start();
-        return pauses;
+        Daemon.start("machine-pauses", this::measure);
     }
 
     private void measure()
     {
         long beforeNs = System.nanoTime();
-        while (!isOver)
+        while (!isClosed)
         {
             LockSupport.parkNanos(INTERVAL_NS);
             final long nowNs = System.nanoTime();
@@ -51,6 +45,6 @@ public final class MachinePauses implements AutoCloseable
     @Override
     public void close()
     {
-        isOver = true;
+        isClosed = true;
     }
 }

@@ -10,27 +10,22 @@ import java.util.Arrays;
 /** Measures steal time: the CPU time that a hypervisor gave to other virtual machines. Zero except on Linux. */
 public final class StolenTime
 {
-    private static final Path PROCESSORS = Path.of("/proc/stat");
     /** The fields user, nice, system, idle, iowait, irq, softirq and steal. Later fields are included in these. */
     private static final int FIELDS = 8;
 
     private final Path file;
     private final long[] before;
 
-    private StolenTime(final Path file)
+    /** Starts measuring. */
+    public StolenTime()
+    {
+        this(Path.of("/proc/stat"));
+    }
+
+    StolenTime(final Path file)
     {
         this.file = file;
         before = read();
-    }
-
-    public static StolenTime start()
-    {
-        return start(PROCESSORS);
-    }
-
-    static StolenTime start(final Path file)
-    {
-        return new StolenTime(file);
     }
 
     /** The share of all CPUs' time that was stolen since the start, from 0 to 1. */

@@ -50,13 +50,13 @@ final class AnswersCommand extends ClusterScenario
         require(hasStore || options.settings().containsKey(SynodContender.STATE),
             "--state=0 must be >= 1: this benchmark needs a state machine");
         require(known.containsAll(chosen), "--kinds=" + String.join(",", chosen) + " must be among " + known);
-        final Duration limit = Child.PATIENCE.plusSeconds(2L * chosen.size() * (warmUpSeconds + seconds));
+        final Duration limit = Child.TIMEOUT.plusSeconds(2L * chosen.size() * (warmUpSeconds + seconds));
         onCluster(hasStore ? "store" : "synod", cluster ->
         {
             final Child asker =
                 cluster.start(AnswersMain.class, "asker", load.toLine() + "," + String.join(",", chosen));
-            say("%s", header("", "p50, us", "p99, us", "a second, 1,024 at once"));
-            chosen.forEach(kind -> say("| %s%s", kind, asker.await(kind, limit)));
+            output("%s", header("", "p50, us", "p99, us", "a second, 1,024 at once"));
+            chosen.forEach(kind -> output("| %s%s", kind, asker.await(kind, limit)));
         });
     }
 }

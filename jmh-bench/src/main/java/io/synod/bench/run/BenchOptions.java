@@ -16,8 +16,8 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 final class BenchOptions extends ClusterOptions
 {
     /** The warm-up on operating systems that do not report the CPU time of the JIT compilers. */
-    private static final int BLIND_WARM_UP_SECONDS = 10;
-    private static final Set<String> SYNODS =
+    private static final int FIXED_WARM_UP_SECONDS = 10;
+    private static final Set<String> SYNOD_BASED =
         Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
 
     @Option(
@@ -41,7 +41,7 @@ final class BenchOptions extends ClusterOptions
         names = "--warm-up",
         description = "A fixed warm-up time in seconds, with a new cluster for each load. By default, the warm-up " +
             "lasts until the JIT compilers are nearly idle and the rate is steady, and loads share a cluster.")
-    int warmUpSeconds = CpuTime.isAvailable() ? Load.UNTIL_WARM : BLIND_WARM_UP_SECONDS;
+    int warmUpSeconds = CpuTime.isAvailable() ? Load.UNTIL_WARM : FIXED_WARM_UP_SECONDS;
 
     @Option(
         names = "--warm-up-limit", paramLabel = "SECONDS",
@@ -104,7 +104,7 @@ final class BenchOptions extends ClusterOptions
 
     static boolean isSynod(final String contender)
     {
-        return SYNODS.contains(contender);
+        return SYNOD_BASED.contains(contender);
     }
 
     /**
@@ -114,14 +114,14 @@ final class BenchOptions extends ClusterOptions
      */
     Map<String, String> settingsOf(final String contender)
     {
-        final Map<String, String> its = settings();
-        its.keySet().removeIf(name ->
+        final Map<String, String> applicable = settings();
+        applicable.keySet().removeIf(name ->
         {
             final String owner = Stream.concat(against.stream(), Stream.of(Targets.RIVAL))
                 .filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
             return !name.startsWith("bench.") &&
                 !("synod".equals(owner) ? isSynod(contender) : owner.equals(contender));
         });
-        return its;
+        return applicable;
     }
 }

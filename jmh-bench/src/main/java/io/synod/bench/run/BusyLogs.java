@@ -20,7 +20,7 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     private static final int WINDOW = 1024;
     private static final int FEW = 16;
     private static final int MANY = 64;
-    /** The number of logs. It is divisible by 3 and by 6, so that their leaders can be spread evenly. */
+    /** The number of logs for the CPU measurement. It is divisible by 3 and 6, so that leaders can be spread evenly. */
     private static final int SPREAD = 12;
     /** The paced rate, which is low enough for six members on two cores. */
     private static final int PACED_RATE = 1000;

@@ -18,7 +18,7 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
             isForced == previous.isForced && mtuLength == previous.mtuLength && failOver == previous.failOver;
     }
 
-    /** Whether it kills or suspends members. */
+    /** Whether this case kills or suspends members. */
     private boolean disturbsMembers()
     {
         return load.kind() == Load.Kind.FAIL_OVER || load.stopped() > 0;

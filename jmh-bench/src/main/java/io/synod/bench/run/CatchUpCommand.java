@@ -23,13 +23,13 @@ final class CatchUpCommand extends LoadedScenario
             "--members=" + options.members + " must be >= 3, so that the cluster has a quorum without the follower");
         underLoad("synod", unused ->
         {
-            say("- commands/s with all members: %,.0f", sampleRate());
+            output("- commands/s with all members: %,.0f", sampleRate());
             cluster.launcher.kill(follower);
             final long goal = counter(leader, DECIDED) + commands;
-            say("- while a follower misses %,d commands: %,.0f", commands,
+            output("- while a follower misses %,d commands: %,.0f", commands,
                 rateDuring(any -> awaitCounter(leader, DECIDED, goal)));
-            say("- while it catches up: %,.0f", rateDuring(any -> restartFollower()));
-            say("- afterwards: %,.0f", sampleRate());
+            output("- while it catches up: %,.0f", rateDuring(any -> restartFollower()));
+            output("- afterwards: %,.0f", sampleRate());
         });
     }
 
@@ -38,11 +38,11 @@ final class CatchUpCommand extends LoadedScenario
         final long startNs = System.nanoTime();
         cluster.launcher.start(follower).awaitRunning();
         final double runs = secondsSince(startNs);
-        // It votes once it accepts new entries, although it still lacks the old ones.
+        // The follower votes once it accepts new entries, although it still lacks the old ones.
         awaitCounter(follower, "acceptedThrough", counter(leader, "decidedThrough") + 1);
         final double votes = secondsSince(startNs);
         awaitCounter(follower, DECIDED, counter(leader, DECIDED));
-        say("- restarted, it runs after %.2f s, votes after %.2f s, and has caught up after %.2f s", runs, votes,
+        output("- restarted, it runs after %.2f s, votes after %.2f s, and has caught up after %.2f s", runs, votes,
             secondsSince(startNs));
     }
 }

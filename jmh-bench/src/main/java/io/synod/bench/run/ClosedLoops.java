@@ -80,10 +80,9 @@ final class ClosedLoops
     }
 
     /** Ends the run early. */
-    ClosedLoops stop()
+    void stop()
     {
         untilNs = System.nanoTime();
-        return this;
     }
 
     ClosedLoops await() throws InterruptedException

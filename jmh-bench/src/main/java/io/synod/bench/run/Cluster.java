@@ -45,7 +45,7 @@ final class Cluster implements AutoCloseable
     final RunSpec spec;
     final ClusterSetup setup;
     final ClusterLauncher<Child> launcher;
-    /** By member id. */
+    /** The member processes, indexed by member id. */
     final List<Child> members;
     /** The processes that are not members. */
     final List<Child> others = new ArrayList<>();
@@ -71,7 +71,7 @@ final class Cluster implements AutoCloseable
     }
 
     /**
-     * Starts the members, runs a measurement, and stops all processes. It then deletes the directory, which may hold
+     * Starts the members, runs a measurement, and stops all processes. It then deletes the directory, which may contain
      * gigabytes of journals. After a failure the directory stays, with the logs.
      */
     static void run(
@@ -165,7 +165,7 @@ final class Cluster implements AutoCloseable
     int awaitLeader()
     {
         final int[] leader = { -1 };
-        members.get(0).letRunUntil("a member leads", Child.PATIENCE, LEADER_POLL, () ->
+        members.get(0).letRunUntil("a member leads", Child.TIMEOUT, LEADER_POLL, () ->
         {
             leader[0] = launcher.leader(id -> Boolean.parseBoolean(members.get(id).ask(MemberMain.LEADS)) ? 1 : 0);
             return leader[0] >= 0;
@@ -204,7 +204,7 @@ final class Cluster implements AutoCloseable
     {
         final ProcessBuilder du = new ProcessBuilder("du", "-sk");
         IntStream.range(0, setup.members()).forEach(id -> du.command().add(setup.directoryOf(id).toString()));
-        // Other lines complain of files that a member has deleted meanwhile.
+        // Other lines are errors about files that a member has deleted meanwhile.
         return Pattern.compile("(?m)^\\d+").matcher(JavaProcess.outputOf(du)).results()
             .mapToLong(kib -> Long.parseLong(kib.group())).max().orElseThrow() / 1024.0;
     }

@@ -22,10 +22,7 @@ final class ClusterRun
 {
     /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
-    /**
-     * The warm-up limit of later loads is divided by this, because a cluster that has already run a load is mostly
-     * compiled.
-     */
+    /** Later loads get the warm-up limit divided by this, because the JIT has compiled most code during the first. */
     private static final int LATER_LOAD_DIVISOR = 3;
 
     private final Cluster cluster;
@@ -48,11 +45,11 @@ final class ClusterRun
         clients = cluster.startClients(clientCount);
     }
 
-    /** Warms up, and measures. No earlier load may have lost commands or killed members. */
+    /** Warms up, and measures one load. Earlier loads must not have lost commands or killed members. */
     Result measure(final Case row, final int round)
     {
         final Load load = row.load();
-        clients.forEach(client -> client.tell(ClientMain.LOAD + load.toLine()));
+        clients.forEach(client -> client.send(ClientMain.LOAD + load.toLine()));
         final WarmUp warmUp = isNew ? warmUpNewCluster(load) :
             WarmUp.await(cluster, load, false, warmUpLimit.dividedBy(LATER_LOAD_DIVISOR));
         isNew = false;
@@ -69,8 +66,8 @@ final class ClusterRun
         cluster.compilersNs();
         membersAllocated();
         cpuTimes();
-        StolenTime.start().share();
-        MachinePauses.start().close();
+        new StolenTime().share();
+        new MachinePauses().close();
         final boolean startsWide = load.window() < Load.WARM_WINDOW;
         return load.waitsUntilWarm() && load.kind() == Load.Kind.WINDOW && !startsWide ?
             WarmUp.awaitFirst(cluster, load, warmUpLimit) : WarmUp.await(cluster, load, startsWide, warmUpLimit);
@@ -80,7 +77,7 @@ final class ClusterRun
     {
         final long cpuBeforeNs = cluster.membersCpuNs();
         final List<CpuTime> before = cpuTimes();
-        final StolenTime machine = StolenTime.start();
+        final StolenTime machine = new StolenTime();
         final long compilersBeforeNs = cluster.compilersNs();
         final long[] allocatedBefore = membersAllocated();
         final long pauseNs = awaitEnd(row.load().stopped(), limit);
@@ -109,8 +106,8 @@ final class ClusterRun
     /** The bytes that each member has allocated in its heap so far. */
     private long[] membersAllocated()
     {
-        cluster.members.forEach(member -> member.tell(MemberMain.ALLOCATED));
-        return cluster.members.stream().mapToLong(member -> Long.parseLong(member.await("", Child.PATIENCE))).toArray();
+        cluster.members.forEach(member -> member.send(MemberMain.ALLOCATED));
+        return cluster.members.stream().mapToLong(member -> Long.parseLong(member.await("", Child.TIMEOUT))).toArray();
     }
 
     private List<CpuTime> cpuTimes()
@@ -126,7 +123,7 @@ final class ClusterRun
     /** Suspends some followers until the measurement ends. Returns the machine's longest pause during it. */
     private long awaitEnd(final int suspended, final Duration limit)
     {
-        try (MachinePauses pauses = MachinePauses.start())
+        try (MachinePauses pauses = new MachinePauses())
         {
             final int leader = suspended == 0 ? -1 : cluster.awaitLeader();
             IntStream.range(0, cluster.members.size()).filter(id -> id != leader).limit(suspended)
@@ -140,27 +137,27 @@ final class ClusterRun
         }
     }
 
-    /** A killed leader is restarted, and has time to catch up, before the next one is killed. */
+    /** Kills leaders, and measures each recovery. A killed leader is restarted and catches up before the next kill. */
     private Result measureFailOver(final Case row, final int round, final WarmUp warmUp, final Duration limit)
     {
         final Child client = clients.get(0);
         final List<Long> recoveriesNs = new ArrayList<>();
-        final StolenTime machine = StolenTime.start();
-        try (MachinePauses pauses = MachinePauses.start())
+        final StolenTime machine = new StolenTime();
+        try (MachinePauses pauses = new MachinePauses())
         {
             while (recoveriesNs.size() < kills)
             {
                 final int leader = cluster.awaitLeader();
                 cluster.members.get(leader).kill();
-                client.tell(ClientMain.KILLED + System.nanoTime());
-                recoveriesNs.add(Long.valueOf(client.await(ClientMain.RECOVERED, Child.PATIENCE)));
+                client.send(ClientMain.KILLED + System.nanoTime());
+                recoveriesNs.add(Long.valueOf(client.await(ClientMain.RECOVERED, Child.TIMEOUT)));
                 if (recoveriesNs.size() < kills)
                 {
                     cluster.launcher.start(leader).awaitRunning();
                     client.letRun(RETURN_TIME);
                 }
             }
-            clients.forEach(each -> each.tell(ClientMain.STOP));
+            clients.forEach(each -> each.send(ClientMain.STOP));
             final Conditions conditions = new Conditions(warmUp, pauses.longestNs(), machine.share(), 0, 0, 0);
             final ClientResult sum = awaitResults(limit).stream().reduce(ClientResult::plus).orElseThrow();
             return new Result(row, cluster.spec, round, sum, conditions, 0, List.of(), recoveriesNs);

@@ -33,7 +33,7 @@ abstract class ClusterScenario extends Scenario
             options.members, Cluster.findPorts(options.members + 1), options.out().resolve(system), options.isForced,
             options.mtuLengthOr(ClusterOptions.TUNED_MTU_LENGTH), FailOver.DEFAULT, settings);
         Cluster.run(contender, setup, jvmOptions, options.classPaths(), measurement);
-        say("%n%d members; %s. `%s`%n%n- %s: %s%n- JVM flags: %s", options.members, machine(), command(), system,
+        output("%n%d members; %s. `%s`%n%n- %s: %s%n- JVM flags: %s", options.members, machine(), command(), system,
             contender.settings(setup), Cluster.describeFlags(jvmOptions, contender));
     }
 }

@@ -23,9 +23,7 @@ final class CompareCommand extends LoadCommand
     static final int LONG_PAYLOAD = 1024;
     private static final int WINDOW = 1024;
     private static final int FAIL_OVER_RATE = 1000;
-    /**
-     * The warm-up of a cluster that only measures failover. Timeouts determine that, so it need not wait for the JIT.
-     */
+    /** The warm-up of a cluster that only measures failover. Failover time depends on timeouts, not on the JIT. */
     private static final int FAIL_OVER_WARM_UP_SECONDS = 8;
     /** A fixed warm-up is this many times as long with few commands in flight, because the JIT then starts later. */
     private static final int SLOWER = 3;
@@ -63,7 +61,7 @@ final class CompareCommand extends LoadCommand
         return List.of("synod", Targets.BARE, Floor.NAME);
     }
 
-    /** Kills only one leader after the other loads, because it would have gigabytes to recover before the next kill. */
+    /** After other loads, kills only one leader, because it would have gigabytes to recover before the next kill. */
     @Override
     int kills()
     {

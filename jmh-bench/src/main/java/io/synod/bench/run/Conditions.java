@@ -10,7 +10,7 @@ import static io.synod.bench.run.Text.format;
  * What may have disturbed a measurement.
  *
  * @param pauseNs    the machine's longest pause, as seen by a thread that only sleeps.
- * @param stolen     share of all CPUs' time that the host gave to other virtual machines.
+ * @param stolen share of all CPUs' time that the hypervisor gave to other virtual machines.
  * @param others     share of all CPUs' time that other programs used.
  * @param compiling  share of one CPU that the JIT compilers of all processes used.
  * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
@@ -41,7 +41,7 @@ record Conditions(WarmUp warmUp, long pauseNs, double stolen, double others, dou
         }
     }
 
-    /** Whether it was noisy, or began before the cluster was warm. */
+    /** Whether the measurement was noisy, or began before the cluster was warm. */
     boolean isDisturbed()
     {
         return warmUp.isCutShort() || !noise().isEmpty();

@@ -29,12 +29,12 @@ final class EnduranceCommand extends LoadedScenario
         requirePositive("--times", times);
         underLoad("synod", unused ->
         {
-            say("%n%s", header("after s", "commands/s", "peak disk usage of a member, MiB"));
+            output("%n%s", header("after s", "commands/s", "peak disk usage of a member, MiB"));
             for (int time = 1; time <= times; time++)
             {
                 final DoubleSummaryStatistics disk = new DoubleSummaryStatistics();
                 final double rate = rateDuring(any -> sampleDisk(disk));
-                say("| %d | %,.0f | %,.0f |", time * seconds, rate, disk.getMax());
+                output("| %d | %,.0f | %,.0f |", time * seconds, rate, disk.getMax());
             }
             writer.kill();
             restartFollower();
@@ -58,6 +58,6 @@ final class EnduranceCommand extends LoadedScenario
         cluster.launcher.start(follower).awaitRunning();
         awaitCounter(follower, options.settings().containsKey(SynodContender.STATE) ? "appliedSequence" : DECIDED,
             decided);
-        say("%nA follower had recovered %.2f s after its restart.", secondsSince(startNs));
+        output("%nA follower had recovered %.2f s after its restart.", secondsSince(startNs));
     }
 }

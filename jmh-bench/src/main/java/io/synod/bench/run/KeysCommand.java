@@ -60,7 +60,7 @@ final class KeysCommand extends Scenario
         {
             put(keyspace, i);
         }
-        say("heap per key: %d bytes, of which key and value are %d", (usedBytes() - emptyBytes) / keys,
+        output("heap per key: %d bytes, of which key and value are %d", (usedBytes() - emptyBytes) / keys,
             key(0).length + payload);
         final DiskSnapshotStorage storage = new DiskSnapshotStorage(Files.createTempDirectory("synod-bench-keys"));
         try (SnapshotStore snapshots = SnapshotStore.open(storage, true))
@@ -73,7 +73,7 @@ final class KeysCommand extends Scenario
             {
                 KeyspaceView.read(keyspace, in);
             }
-            say("%,d keys read in %.1f s", keyspace.keys(), (System.nanoTime() - fromNs) / 1e9);
+            output("%,d keys read in %.1f s", keyspace.keys(), (System.nanoTime() - fromNs) / 1e9);
         }
         finally
         {
@@ -92,9 +92,9 @@ final class KeysCommand extends Scenario
         final String puts = putUntil(keyspace, written::isDone);
         final SnapshotInfo snapshot = written.join();
         final long writtenNs = System.nanoTime() - fromNs;
-        say("snapshot of %,d MiB written in %.1f s, its view frozen in %.1f ms; meanwhile %s",
+        output("snapshot of %,d MiB written in %.1f s, its view frozen in %.1f ms; meanwhile %s",
             snapshot.length() >> 20, writtenNs / 1e9, (frozenNs - fromNs) / 1e6, puts);
-        say("for as long without a snapshot %s", putFor(keyspace, writtenNs));
+        output("for as long without a snapshot %s", putFor(keyspace, writtenNs));
         return snapshot;
     }
 
@@ -110,7 +110,7 @@ final class KeysCommand extends Scenario
         long longestNs = 0;
         long latestNs = 0;
         int puts = 0;
-        try (MachinePauses pauses = MachinePauses.start())
+        try (MachinePauses pauses = new MachinePauses())
         {
             final long everyNs = TimeUnit.SECONDS.toNanos(1) / rate;
             for (long dueNs = System.nanoTime(); !isDone.getAsBoolean(); dueNs += everyNs)

@@ -25,16 +25,12 @@ import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.secondsSince;
 
 /** Measures how long the partitions of a killed consumer wait for the surviving one. */
-final class KilledConsumer
+record KilledConsumer(BiConsumer<String, String> rows)
 {
     private static final int PARTITIONS = 16;
     private static final int KILLS = 3;
 
-    private KilledConsumer()
-    {
-    }
-
-    static void measure(final Cluster cluster, final BiConsumer<String, String> rows) throws InterruptedException
+    void measure(final Cluster cluster) throws InterruptedException
     {
         final Topic topic = await(Topics.on(cluster.client().logs()).create(ConsumerMain.TOPIC, PARTITIONS));
         final Producer<byte[]> producer = topic.producer(Codec.bytes());
@@ -46,7 +42,7 @@ final class KilledConsumer
             for (int kill = 0; kill < KILLS; kill++)
             {
                 final Child victim = cluster.start(ConsumerMain.class, "consumer-" + kill, "");
-                victim.await(ConsumerMain.ASSIGNED, Child.PATIENCE);
+                victim.await(ConsumerMain.ASSIGNED, Child.TIMEOUT);
                 victim.letRun(Duration.ofSeconds(1));
                 final long killedNs = System.nanoTime();
                 victim.kill();
@@ -72,7 +68,7 @@ final class KilledConsumer
     {
         while (handled.get(record.partition()) < record.sequence())
         {
-            if (survivor.completion().isDone() || System.nanoTime() - killedNs > Child.PATIENCE.toNanos())
+            if (survivor.completion().isDone() || System.nanoTime() - killedNs > Child.TIMEOUT.toNanos())
             {
                 throw new RunFailure("partition " + record.partition() + " has not resumed");
             }

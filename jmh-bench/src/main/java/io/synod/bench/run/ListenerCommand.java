@@ -59,11 +59,11 @@ final class ListenerCommand extends Scenario
             {
                 final Future<?> unused = nodes.get(0).append(new byte[PAYLOAD]);
             }
-            say("%s",
+            output("%s",
                 header("Reader", "Idle CPU, percent", "Append to handler, us", "Commands/s", "Bytes per command"));
             measure("node", nodes.get(0), nodes.get(0));
             measure("client", nodes.get(0), client);
-            say("%nMedians of %d rounds; %s. `%s`", rounds, machine(), command());
+            output("%nMedians of %d rounds; %s. `%s`", rounds, machine(), command());
         }
         finally
         {
@@ -88,10 +88,11 @@ final class ListenerCommand extends Scenario
         }
         for (final ReadProbe.Way way : ReadProbe.Way.values())
         {
-            final List<ReadProbe> its = probes.stream().filter(probe -> probe.way == way).toList();
-            say("| %s, %s | %.2f | %,.0f | %,.0f | %.2f |", side, way.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                100 * its.get(rounds - 1).idleShare, Metric.median(its, probe -> probe.latencyNs) / 1e3,
-                Metric.median(its, probe -> probe.rate), Metric.median(its, probe -> probe.bytesPerCommand));
+            final List<ReadProbe> ofWay = probes.stream().filter(probe -> probe.way == way).toList();
+            output("| %s, %s | %.2f | %,.0f | %,.0f | %.2f |", side,
+                way.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                100 * ofWay.get(rounds - 1).idleShare, Metric.median(ofWay, probe -> probe.latencyNs) / 1e3,
+                Metric.median(ofWay, probe -> probe.rate), Metric.median(ofWay, probe -> probe.bytesPerCommand));
         }
     }
 }

@@ -22,8 +22,8 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /**
- * A command that runs all contenders under all its loads. They alternate in rounds (A B A B), so that a noisy period
- * affects all of them.
+ * A command that runs all contenders under all its loads. The contenders alternate in rounds (A B A B), so that a noisy
+ * period affects all of them.
  */
 abstract class LoadCommand extends Scenario
 {
@@ -58,7 +58,7 @@ abstract class LoadCommand extends Scenario
         options.check();
         results = new Results(contenders(), cases(), new ArrayList<>());
         final List<Contender> contenders = results.contenders().stream().map(options.classPaths()::load).toList();
-        report = new Report(options, command(), contenders, results);
+        report = new Report(options, command(), contenders, results, new ArrayList<>());
         try
         {
             for (int round = 1; round <= options.rounds; round++)
@@ -126,13 +126,13 @@ abstract class LoadCommand extends Scenario
             {
                 final String line = "round " + round + " " + contender.name() + " " + left.remove().describe() + ": " +
                     failure.getMessage();
-                report.failures.add(line);
+                report.failures().add(line);
                 print(line);
             }
         }
     }
 
-    /** Removes each case from the queue once it has a result. */
+    /** Runs the cases in the queue on one cluster, and removes each once it has a result. */
     private void measure(final Cluster cluster, final Queue<Case> left, final int round) throws IOException
     {
         final ClusterRun run =

@@ -55,11 +55,11 @@ abstract class LoadedScenario extends ClusterScenario
         {
             cluster = started;
             writer = cluster.startClients(1).get(0);
-            writer.tell(ClientMain.LOAD + load.toLine());
+            writer.send(ClientMain.LOAD + load.toLine());
             writer.letRun(Duration.ofSeconds(warmUpSeconds));
             leader = cluster.awaitLeader();
             follower = (leader + 1) % options.members;
-            say("Under a load of %s:", load.describe());
+            output("Under a load of %s:", load.describe());
             measurement.run(cluster);
             writer.kill();
         });

@@ -89,7 +89,7 @@ final class LogsCommand extends Scenario
         onCluster(sections.contains(Section.RATE), 3, busy::measureRates);
         onCluster(sections.contains(Section.CPU), 3, busy::measureCpu);
         onCluster(sections.contains(Section.CPU), 6, busy::measureCpu);
-        onCluster(sections.contains(Section.CONSUMER), 3, cluster -> KilledConsumer.measure(cluster, this::report));
+        onCluster(sections.contains(Section.CONSUMER), 3, new KilledConsumer(this::report)::measure);
         if (sections.contains(Section.STARTUP))
         {
             new Startup(scripts, options.out().resolve("run-" + ++clusters), this::report).measure();

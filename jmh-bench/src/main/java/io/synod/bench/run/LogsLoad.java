@@ -24,13 +24,13 @@ final class LogsLoad implements AutoCloseable
     private static final long CONNECT_NS = TimeUnit.MINUTES.toNanos(1);
 
     /** The sleep between polls. A client that spins would take a quarter of the CPU time from the members. */
-    private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(50);
-    private static final long PACED_NAP_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    private static final long PACED_SLEEP_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[Scenario.PAYLOAD]);
     private final List<Writer> writers = new ArrayList<>();
     private final int windowEach;
-    private IdleStrategy idle = new SleepingIdleStrategy(NAP_NS);
+    private IdleStrategy idle = new SleepingIdleStrategy(SLEEP_NS);
     private long intervalNs;
     private long nowNs;
     private long acks;
@@ -47,7 +47,7 @@ final class LogsLoad implements AutoCloseable
     void pace(final int commandsPerSecond)
     {
         intervalNs = TimeUnit.SECONDS.toNanos(writers.size()) / commandsPerSecond;
-        idle = new SleepingIdleStrategy(PACED_NAP_NS);
+        idle = new SleepingIdleStrategy(PACED_SLEEP_NS);
         for (int index = 0; index < writers.size(); index++)
         {
             writers.get(index).dueNs = nowNs + intervalNs * index / writers.size();
@@ -61,7 +61,7 @@ final class LogsLoad implements AutoCloseable
         final long startNs = System.nanoTime();
         do
         {
-            turn();
+            doWork();
         }
         while (nowNs - startNs < time.toNanos());
         return acks - before;
@@ -79,7 +79,7 @@ final class LogsLoad implements AutoCloseable
         final long startNs = System.nanoTime();
         do
         {
-            turn();
+            doWork();
             if (nowNs - startNs > CONNECT_NS)
             {
                 throw new RunFailure(problem + " after a minute");
@@ -93,7 +93,7 @@ final class LogsLoad implements AutoCloseable
         return writers.stream().mapToInt(writer -> writer.appender.leaderMemberId()).filter(leader -> leader >= 0);
     }
 
-    private void turn()
+    private void doWork()
     {
         nowNs = System.nanoTime();
         int workCount = 0;

@@ -49,37 +49,37 @@ final class ManyNodesCommand extends ZooKeeperScenario
         final List<InetSocketAddress> servers = servers(cluster);
         final int follower = (cluster.awaitLeader() + 1) % options.members;
         final Child member = cluster.members.get(follower);
-        say("%n## %s%n%n- memory of a member without znodes: %s", cluster.spec.contender(), memory(member));
+        output("%n## %s%n%n- memory of a member without znodes: %s", cluster.spec.contender(), memory(member));
         try (ManyNodes client = new ManyNodes(servers.get(0)))
         {
             final long startNs = System.nanoTime();
             client.create(nodes, payload);
             // This read fails if a heap is too small for the znodes.
             client.read(nodes - 1);
-            say("- %,d znodes are created in %.1f s; memory: %s", nodes, secondsSince(startNs), memory(member));
+            output("- %,d znodes are created in %.1f s; memory: %s", nodes, secondsSince(startNs), memory(member));
         }
         try (ManyNodes watcher = new ManyNodes(server(cluster, follower));
             ManyNodes writer = new ManyNodes(servers.get(0)))
         {
             final long startNs = System.nanoTime();
             watcher.watch(watches);
-            say("- %,d watches are set in %.1f s", watches, secondsSince(startNs));
+            output("- %,d watches are set in %.1f s", watches, secondsSince(startNs));
             final long changedNs = System.nanoTime();
             writer.change(watches);
             watcher.awaitEvents(watches);
-            say("- their znodes are changed, and all events arrive, in %.1f s", secondsSince(changedNs));
+            output("- their znodes are changed, and all events arrive, in %.1f s", secondsSince(changedNs));
         }
         try (TreeLoad load = new TreeLoad(servers, WRITERS, payload))
         {
             final TreeLoad.Figures figures = load.run(TreeLoad.Kind.SET, 1, seconds);
-            say("- %d concurrent writers: %,.0f/s, p99 %,.1f ms, longest %,.0f ms", WRITERS, figures.rate(),
+            output("- %d concurrent writers: %,.0f/s, p99 %,.1f ms, longest %,.0f ms", WRITERS, figures.rate(),
                 figures.p99Us() / 1e3, figures.longestUs() / 1e3);
         }
         member.close();
         final long startNs = System.nanoTime();
         cluster.launcher.start(follower).letRunUntil("the restarted member serves all znodes", Duration.ofMinutes(5),
             Duration.ofMillis(10), () -> hasLastNode(server(cluster, follower)));
-        say("- a restarted member serves all znodes after %.1f s", secondsSince(startNs));
+        output("- a restarted member serves all znodes after %.1f s", secondsSince(startNs));
     }
 
     private boolean hasLastNode(final InetSocketAddress server)

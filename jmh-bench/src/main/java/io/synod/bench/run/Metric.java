@@ -11,19 +11,22 @@ import static io.synod.bench.run.Text.format;
 /** A figure of a result, by which contenders are compared. */
 enum Metric
 {
-    P50("p50, us", "%,.1f"),
-    P99("p99, us", "%,.1f"),
-    RATE("commands/s", "%,.0f"),
-    CPU("CPU s a million", "%.2f"),
-    ALLOCATION("bytes allocated", "%.1f"),
-    RECOVERY("median, ms", "%,.1f"),
-    WORST_RECOVERY("worst, ms", "%,.1f");
+    P50("p50, us", "%,.1f", result -> result.micros(50)),
+    P99("p99, us", "%,.1f", result -> result.micros(99)),
+    RATE("commands/s", "%,.0f", Result::rate),
+    CPU("CPU s a million", "%.2f", Result::cpuSecondsPerMillion),
+    ALLOCATION("bytes allocated", "%.1f", Result::allocatedByMemberPerCommand),
+    RECOVERY("median, ms", "%,.1f", Result::recoveryMillis),
+    WORST_RECOVERY("worst, ms", "%,.1f", Result::worstRecoveryMillis);
 
     final String title;
     private final String pattern;
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+    private final ToDoubleFunction<Result> figure;
 
-    Metric(final String title, final String pattern)
+    Metric(final String title, final String pattern, final ToDoubleFunction<Result> figure)
     {
+        this.figure = figure;
         this.title = title;
         this.pattern = pattern;
     }
@@ -41,16 +44,7 @@ enum Metric
 
     double of(final Result result)
     {
-        return switch (this)
-        {
-            case P50 -> result.micros(50);
-            case P99 -> result.micros(99);
-            case RATE -> result.rate();
-            case CPU -> result.cpuSecondsPerMillion();
-            case ALLOCATION -> result.allocatedByMemberPerCommand();
-            case RECOVERY -> result.recoveryMillis();
-            case WORST_RECOVERY -> result.worstRecoveryMillis();
-        };
+        return figure.applyAsDouble(result);
     }
 
     String toText(final double number)

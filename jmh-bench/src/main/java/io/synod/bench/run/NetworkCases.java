@@ -51,7 +51,7 @@ final class NetworkCases implements AutoCloseable
         rig = hosts.rig;
     }
 
-    /** Saturates the cluster. Elections and link bytes count from the first command until all members have the last. */
+    /** Saturates the cluster. Elections and link bytes are counted until all members have the last command. */
     Figures saturate(final Shape shape, final int length)
     {
         prepare(shape);
@@ -198,8 +198,8 @@ final class NetworkCases implements AutoCloseable
     }
 
     /**
-     * Measures how member 2 catches up after missing part of the log. The time counts from its startup, so it includes
-     * the slow start.
+     * Measures how member 2 catches up after missing part of the log. The time is measured from its startup, so it
+     * includes the slow start.
      */
     Figures catchUp()
     {

@@ -66,9 +66,9 @@ final class NetworkCommand extends Scenario
             NetworkCases opened = new NetworkCases(options, new RigHosts(rig, directory, options.jvm)))
         {
             cases = opened;
-            say("%s", command());
+            output("%s", command());
             EnumSet.copyOf(kinds).forEach(kind -> run(kind, rig));
-            say("%d cases completed, %d of them missed a target; %d failed. Logs and metrics are in %s", completed,
+            output("%d cases completed, %d of them missed a target; %d failed. Logs and metrics are in %s", completed,
                 missed, failed, directory);
         }
         exitCode = failed == 0 ? 0 : 1;
@@ -144,12 +144,12 @@ final class NetworkCommand extends Scenario
             final Figures figures = measurement.get();
             completed++;
             missed += figures.hasMissed() ? 1 : 0;
-            say("%s: %s", title, figures);
+            output("%s: %s", title, figures);
         }
         catch (final RunFailure ex)
         {
             failed++;
-            say("%s: FAILED: %s", title, ex.getMessage());
+            output("%s: FAILED: %s", title, ex.getMessage());
             cases.close();
         }
     }

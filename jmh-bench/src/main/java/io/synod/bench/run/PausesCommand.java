@@ -79,7 +79,7 @@ final class PausesCommand extends ClusterScenario
         onCluster("synod", options.settings(), jvmOptions, cluster ->
         {
             final Result result = new ClusterRun(cluster, 1, Duration.ZERO, 0).measure(row, 1);
-            say("%s%n%nMember %d leads.", result.describe(), cluster.awaitLeader());
+            output("%s%n%nMember %d leads.", result.describe(), cluster.awaitLeader());
             // A JVM's safepoint log is complete only after it has exited.
             cluster.others.get(0).close();
             cluster.launcher.stopAll();
@@ -106,10 +106,10 @@ final class PausesCommand extends ClusterScenario
         final List<Pause> gaps = IntStream.range(0, gapsNs.size() / 2)
             .mapToObj(index -> new Pause("", gapsNs.get(2 * index), gapsNs.get(2 * index + 1)))
             .sorted(Comparator.comparingDouble(Pause::millis).reversed()).toList();
-        say("Above %d ms: %d times without an acknowledgement.%n%n%s", limitMs,
+        output("Above %d ms: %d times without an acknowledgement.%n%n%s", limitMs,
             gaps.stream().filter(gap -> gap.millis() > limitMs).count(), header("at", "ms", "safepoints in it"));
         // The local time of day, so that the machine's own logs can be searched for the cause.
-        gaps.stream().limit(SHOWN).forEach(gap -> say("| %tT.%<tL | %.1f | %s |",
+        gaps.stream().limit(SHOWN).forEach(gap -> output("| %tT.%<tL | %.1f | %s |",
             LocalTime.now(ZoneId.systemDefault()).minusNanos(System.nanoTime() - gap.fromNs), gap.millis(),
             safepoints.stream().filter(gap::overlaps).map(each -> format("%s, %.1f ms", each.cause, each.millis()))
                 .collect(Collectors.joining("; "))));

@@ -6,7 +6,7 @@ import io.synod.bench.pause.CpuTime;
 /**
  * What one process used during a measurement.
  *
- * @param allocated bytes in its heap.
+ * @param allocated bytes allocated in its heap.
  */
 record ProcessUse(Role role, CpuTime cpu, long allocated)
 {

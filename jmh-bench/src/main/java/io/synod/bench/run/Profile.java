@@ -6,7 +6,7 @@ import java.util.Map;
 /** A named configuration of a cluster and its JVMs. {@code --set}, {@code --mtu} and {@code --jvm} override it. */
 enum Profile
 {
-    /** What the command line asks for, on top of the benchmark's tuned JVM flags and yielding threads. */
+    /** The configuration from the command line, on top of the benchmark's tuned JVM flags and yielding threads. */
     CUSTOM("tuned"),
     DEFAULT("default options"),
     WRITTEN("default options without fsync"),

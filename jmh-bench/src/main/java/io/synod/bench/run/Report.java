@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,25 +20,13 @@ import io.synod.member.Release;
 
 import static io.synod.bench.run.Text.format;
 
-/** Writes the files of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. */
-final class Report
+/**
+ * Writes the files of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. The
+ * list {@code failures} has one line for each load that could not be measured.
+ */
+record Report(BenchOptions options, String command, List<Contender> contenders, Results results, List<String> failures)
 {
     private static final double[] PERCENTILES = { 50, 90, 99, 99.9, 99.99, 100 };
-
-    /** One line for each load that could not be measured. */
-    final List<String> failures = new ArrayList<>();
-    private final BenchOptions options;
-    private final String command;
-    private final List<Contender> contenders;
-    private final Results results;
-
-    Report(final BenchOptions options, final String command, final List<Contender> contenders, final Results results)
-    {
-        this.options = options;
-        this.command = command;
-        this.contenders = contenders;
-        this.results = results;
-    }
 
     /** Writes what has been measured so far, and returns the text of {@code report.md}. */
     String writeTables() throws IOException

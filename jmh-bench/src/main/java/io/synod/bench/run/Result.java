@@ -16,7 +16,7 @@ import static io.synod.bench.run.Text.format;
 /**
  * The measurements of one load on one cluster. Figures are NaN if nothing was acknowledged, because 0 would look good.
  *
- * @param round        from 1.
+ * @param round the number of the round, starting at 1.
  * @param clients      the sum of all clients.
  * @param membersCpuNs CPU time of all members during the measurement.
  * @param processes    what each process used in that time, leader first; empty if a leader was killed.
@@ -37,7 +37,7 @@ record Result(
         return perCommand(membersCpuNs + clients.cpuNs()) / 1e3;
     }
 
-    /** Bytes per command of the process that allocated most, which is the leader if it has many senders. */
+    /** Bytes per command of the process that allocated most, which is usually the leader. */
     double allocatedMostPerCommand()
     {
         return perCommand(processes.stream().mapToLong(ProcessUse::allocated).max().orElse(0));

@@ -32,7 +32,7 @@ final class RigCluster implements AutoCloseable
     private final int snapshotMegabytes;
     private final List<RigClient> clients = new ArrayList<>();
 
-    /** Starts nothing yet. With a snapshot size of 0, the members host no state machine. */
+    /** Prepares the cluster without starting it. With a snapshot size of 0, the members run no state machine. */
     RigCluster(
         final RigHosts hosts, final String classPath, final Map<String, String> options, final int snapshotMegabytes)
     {

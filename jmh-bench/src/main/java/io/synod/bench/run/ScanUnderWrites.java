@@ -69,7 +69,7 @@ final class ScanUnderWrites
             scansNs.getCount(), keys, WRITERS, scansNs.getAverage() / 1e6);
     }
 
-    /** Runs transfers during at least one scan, and scans without a pause. */
+    /** Scans continuously, at least once, while transfers run. Returns the measurements of the transfers. */
     private ClosedLoops scanFor(final double seconds, final LongSummaryStatistics scansNs) throws InterruptedException
     {
         final ClosedLoops writers = new ClosedLoops(WRITERS, 0, 3_600, this::transfer);

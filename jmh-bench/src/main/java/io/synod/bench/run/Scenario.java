@@ -26,7 +26,7 @@ abstract class Scenario implements Callable<Integer>
     CommandSpec spec;
 
     int exitCode;
-    /** Null if the results are only printed. */
+    /** The file in which the report is saved; null if the results are only printed. */
     Path reportFile;
     private final StringBuilder report = new StringBuilder();
 
@@ -62,7 +62,7 @@ abstract class Scenario implements Callable<Integer>
 
     /** Prints a line, and adds it to the report. */
     @SuppressWarnings("AnnotateFormatMethod")
-    final void say(final String pattern, final Object... values)
+    final void output(final String pattern, final Object... values)
     {
         final String line = format(pattern, values).stripTrailing();
         print(line);

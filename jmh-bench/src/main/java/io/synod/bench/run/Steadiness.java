@@ -27,7 +27,7 @@ final class Steadiness
         }
     }
 
-    /** Both counts are totals since the processes started. */
+    /** Adds a sample. Both counts are totals since the processes started. */
     void add(final long atNs, final long acks, final long compilersNs)
     {
         samples.add(new Sample(atNs, acks, compilersNs));
@@ -43,7 +43,7 @@ final class Steadiness
         final Sample from = samples.get(last - INTERVALS);
         final Sample middle = samples.get(last - INTERVALS / 2);
         final Sample to = samples.get(last);
-        // The total falls when an idle compiler thread exits, which hides what the others did meanwhile.
+        // The total falls when an idle compiler thread exits, which hides the work of the remaining threads.
         final long compilingNs = to.compilersNs - from.compilersNs;
         final double earlier = middle.rateSince(from);
         return compilingNs >= 0 && compilingNs <= MAX_COMPILING * (to.atNs - from.atNs) &&

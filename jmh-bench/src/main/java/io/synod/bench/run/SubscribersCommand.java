@@ -44,7 +44,7 @@ final class SubscribersCommand extends LoadedScenario
         requirePositive("--subscriptions", count);
         underLoad("synod", unused ->
         {
-            say("- commands/s without subscriptions: %,.0f", sampleRate());
+            output("- commands/s without subscriptions: %,.0f", sampleRate());
             final ClientConfig config = SynodContender.clientConfig(cluster.setup, IntStream.of(follower));
             final TransportConfig transport = config.transport().withCommandsTermLength(TERM_LENGTH);
             try (TransportDriver driver =
@@ -54,7 +54,7 @@ final class SubscribersCommand extends LoadedScenario
             {
                 measure(client);
             }
-            say("- commands/s afterwards: %,.0f", sampleRate());
+            output("- commands/s afterwards: %,.0f", sampleRate());
         });
     }
 
@@ -64,16 +64,16 @@ final class SubscribersCommand extends LoadedScenario
         final List<Subscription> subscriptions = Stream.generate(() -> client.subscribe(first,
             (sequence, timeNs, sessionId, buffer, offset, length) ->
                 lagsNs.recordValue(Math.max(0, clock.nanoTime() - timeNs)))).limit(count).toList();
-        writer.letRunUntil("all subscriptions are served", Child.PATIENCE, Duration.ZERO, () ->
+        writer.letRunUntil("all subscriptions are served", Child.TIMEOUT, Duration.ZERO, () ->
             subscriptions.stream().filter(each -> each.poll(POLL_LIMIT) >= 0 && each.isServed()).count() == count);
         poll(subscriptions, SETTLING);
         lagsNs.reset();
-        say("- with %d subscriptions to one follower: %,.0f", count,
+        output("- with %d subscriptions to one follower: %,.0f", count,
             rateDuring(unused -> poll(subscriptions, Duration.ofSeconds(seconds))));
         final long slowest = subscriptions.stream().mapToLong(Subscription::nextSequence).min().orElseThrow();
-        say("- each read %,.0f commands/s, and the slowest was %,d commands behind at the end",
+        output("- each read %,.0f commands/s, and the slowest was %,d commands behind at the end",
             (double)lagsNs.getTotalCount() / count / seconds, Math.max(0, counter(leader, DECIDED) + 1 - slowest));
-        say("- from the leader to a subscriber: p50 %,.3f ms, p99 %,.3f ms, longest %,.1f ms",
+        output("- from the leader to a subscriber: p50 %,.3f ms, p99 %,.3f ms, longest %,.1f ms",
             lagsNs.getValueAtPercentile(50) / 1e6, lagsNs.getValueAtPercentile(99) / 1e6, lagsNs.getMaxValue() / 1e6);
     }
 

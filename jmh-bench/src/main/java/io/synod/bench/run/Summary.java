@@ -93,7 +93,7 @@ record Summary(Results results)
         };
     }
 
-    /** Three significant digits, because the rounds differ by more than that. Empty for NaN. */
+    /** Rounds to three significant digits, because the rounds differ by more than that. Returns "" for NaN. */
     private static String rounded(final double number, final String unit)
     {
         if (Double.isNaN(number))

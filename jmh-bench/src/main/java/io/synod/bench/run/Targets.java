@@ -9,24 +9,16 @@ import static io.synod.bench.run.Text.header;
 import static io.synod.bench.run.Text.row;
 
 /** The project's performance targets for the named profiles, as a Markdown table of those that were measured. */
-final class Targets
+record Targets(Results results, StringBuilder rows)
 {
     static final String RIVAL = "aeron-cluster";
     /** The contender that has no protocol and no disk. */
     static final String BARE = "aeron";
 
-    private final Results results;
-    private final StringBuilder rows = new StringBuilder();
-
-    private Targets(final Results results)
-    {
-        this.results = results;
-    }
-
-    /** Empty if nothing with a target was measured. */
+    /** Returns the table; empty if nothing with a target was measured. */
     static String table(final Results results)
     {
-        final Targets targets = new Targets(results);
+        final Targets targets = new Targets(results, new StringBuilder());
         results.cases().stream().filter(row -> row.load().kind() == Load.Kind.WINDOW && row.profile() != Profile.CUSTOM)
             .forEach(row -> targets.add(row, row.profile(), row.load().payload()));
         return targets.rows.isEmpty() ? "" : header("Synod", "Figure", "Measured", "Target") + targets.rows;

@@ -19,7 +19,7 @@ final class Text
         return String.format(Locale.ROOT, pattern, values);
     }
 
-    /** Returns a table row, with its line break. A cell that is a list stands for its elements. */
+    /** Returns a table row, with its line break. A cell that is a list is expanded into one cell per element. */
     static String row(final Object... cells)
     {
         return flatten(cells).map(cell -> cell.isEmpty() ? " |" : " " + cell + " |")

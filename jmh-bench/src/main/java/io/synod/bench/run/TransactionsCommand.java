@@ -85,7 +85,7 @@ final class TransactionsCommand extends ClusterScenario
         final PartitionedStore single = PartitionedStore.create(client.logs(), "single", LogOptions.defaults()).get();
         final PartitionedStore eight = PartitionedStore.create(client.logs(), "eight", LogOptions.defaults(),
             IntStream.range(1, PARTITIONS).mapToObj(Integer::toString).toArray(String[]::new)).get();
-        say("| | median, 1 in flight | per second, %d in flight |%n|---|---|---|", IN_FLIGHT);
+        output("| | median, 1 in flight | per second, %d in flight |%n|---|---|---|", IN_FLIGHT);
         compare("put", "`Store.put`", () -> store.put(keyIn(0), VALUE));
         compare("one", "a put in one partition", () -> write(single, keyIn(0), null));
         final Supplier<CompletableFuture<?>> two = () -> onTwo((first, second) -> write(eight, first, second));
@@ -99,18 +99,18 @@ final class TransactionsCommand extends ClusterScenario
         }
         if (isWanted("scan"))
         {
-            say("%n%s", new ScanUnderWrites(client.logs(), scanKeys).measure(warmUpSeconds, seconds));
+            output("%n%s", new ScanUnderWrites(client.logs(), scanKeys).measure(warmUpSeconds, seconds));
         }
         if (isWanted("backup"))
         {
-            say("%n%s", new BackupPause(cluster.setup).measure("eight", two));
+            output("%n%s", new BackupPause(cluster.setup).measure("eight", two));
         }
         if (isWanted("kill") && options.members > 1)
         {
             final ClosedLoops loops = new ClosedLoops(32, 0, 1 + seconds, two);
             cluster.members.get(0).letRun(Duration.ofSeconds(1));
             cluster.members.get(0).kill();
-            say("%nA member is killed with 32 transactions in flight: the longest takes %,.0f ms.",
+            output("%nA member is killed with 32 transactions in flight: the longest takes %,.0f ms.",
                 loops.await().longestMs());
         }
     }
@@ -139,7 +139,7 @@ final class TransactionsCommand extends ClusterScenario
         {
             final double rate = new ClosedLoops(IN_FLIGHT, warmUpSeconds, seconds, request).await().rate();
             final double medianUs = new ClosedLoops(1, seconds / 4, seconds / 2, request).await().medianUs();
-            say("| %s | %,.0f us | %,.0f |", label, medianUs, rate);
+            output("| %s | %,.0f us | %,.0f |", label, medianUs, rate);
         }
     }
 
@@ -156,8 +156,8 @@ final class TransactionsCommand extends ClusterScenario
                 return swap(tx, first + "/hot", second + "/hot");
             });
         }).await();
-        say("%n%d clients, each on 2 of %d keys: %,.0f commits a second, at least %d by each client, the longest in " +
-            "%,.0f ms; %.0f %% of attempts abort.", HOT_CLIENTS, HOT_KEYS, loops.rate(), loops.fewestOfOneLoop(),
+        output("%n%d clients, each on 2 of %d keys: %,.0f commits a second, at least %d by each client, the longest " +
+            "in %,.0f ms; %.0f %% of attempts abort.", HOT_CLIENTS, HOT_KEYS, loops.rate(), loops.fewestOfOneLoop(),
             loops.longestMs(), 100 - 100.0 * loops.count() / attempts.get());
     }
 

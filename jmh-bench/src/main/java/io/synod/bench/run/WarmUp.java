@@ -53,9 +53,9 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
         {
             awaitSteady(cluster, startNs + limit.toNanos() * 3 / 4);
         }
-        cluster.others.forEach(client -> client.tell(ClientMain.NARROW));
+        cluster.others.forEach(client -> client.send(ClientMain.NARROW));
         final boolean isSteady = awaitSteady(cluster, startNs + limit.toNanos());
-        cluster.others.forEach(client -> client.tell(ClientMain.MEASURE));
+        cluster.others.forEach(client -> client.send(ClientMain.MEASURE));
         return new WarmUp(secondsSince(startNs), !isSteady, Double.NaN);
     }
 
@@ -76,8 +76,8 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
 
     private static long acks(final Cluster cluster)
     {
-        cluster.others.forEach(client -> client.tell(ClientMain.PROGRESS));
+        cluster.others.forEach(client -> client.send(ClientMain.PROGRESS));
         return cluster.others.stream()
-            .mapToLong(client -> Long.parseLong(client.await(ClientMain.PROGRESS, Child.PATIENCE))).sum();
+            .mapToLong(client -> Long.parseLong(client.await(ClientMain.PROGRESS, Child.TIMEOUT))).sum();
     }
 }

@@ -28,10 +28,10 @@ final class WatchesCommand extends LoadedScenario
         requirePositive("--watches", watches);
         underLoad("store", unused ->
         {
-            say("- puts/s without watches: %,.0f", sampleRate());
+            output("- puts/s without watches: %,.0f", sampleRate());
             measureWithWatches();
             cluster.closeClient();
-            say("- afterwards: %,.0f", sampleRate());
+            output("- afterwards: %,.0f", sampleRate());
         });
     }
 
@@ -46,7 +46,7 @@ final class WatchesCommand extends LoadedScenario
                     index == 0 ? changes -> end.join() : changes -> delivered.add(changes.size())).started())
                 .toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
             writer.letRun(SETTLING);
-            say("- with %,d watches: %,.0f; changes delivered: %,d", watches, sampleRate(), delivered.sum());
+            output("- with %,d watches: %,.0f; changes delivered: %,d", watches, sampleRate(), delivered.sum());
             end.complete(null);
         }
     }

@@ -48,7 +48,7 @@ final class ZooKeeperCommand extends ZooKeeperScenario
     @Option(names = "--warm-up", description = "Warm-up time in seconds for each system, with all loads (default: 60).")
     private double warmUpSeconds = 60;
 
-    /** One load in one turn, and the CPU time of all members per request. */
+    /** The result of one load in one round, and the CPU time of all members per request. */
     private record Sample(Cluster cluster, String load, TreeLoad.Figures figures, double cpuUs)
     {
     }
@@ -68,14 +68,14 @@ final class ZooKeeperCommand extends ZooKeeperScenario
             samples.clear();
             for (int round = 0; round < rounds; round++)
             {
-                turn(synod, seconds);
-                turn(zooKeeper, seconds);
+                runLoads(synod, seconds);
+                runLoads(zooKeeper, seconds);
             }
-            say("%n%s", header("per second; p50, p99 in us; CPU time of the members for a request in us", "Synod",
+            output("%n%s", header("per second; p50, p99 in us; CPU time of the members for a request in us", "Synod",
                 "ZooKeeper", "times the rate: median of the turns, least and most"));
             samples.stream().map(Sample::load).distinct()
                 .forEach(load -> compare(load, samplesOf(synod, load), samplesOf(zooKeeper, load)));
-            say("%nMedians of %d turns.", rounds);
+            output("%nMedians of %d turns.", rounds);
         }));
     }
 
@@ -92,11 +92,11 @@ final class ZooKeeperCommand extends ZooKeeperScenario
                     load.run(kind, WARM_IN_FLIGHT, secondsOfPart);
                 }
             }
-            turn(cluster, secondsOfPart / clients.size());
+            runLoads(cluster, secondsOfPart / clients.size());
         }
     }
 
-    private void turn(final Cluster cluster, final double secondsEach) throws IOException
+    private void runLoads(final Cluster cluster, final double secondsEach) throws IOException
     {
         final List<InetSocketAddress> servers = servers(cluster);
         for (final TreeLoad.Kind kind : kinds)
@@ -125,8 +125,8 @@ final class ZooKeeperCommand extends ZooKeeperScenario
     private void compare(final String load, final List<Sample> synod, final List<Sample> zooKeeper)
     {
         final List<Double> ratios = IntStream.range(0, synod.size())
-            .mapToObj(turn -> synod.get(turn).figures.rate() / zooKeeper.get(turn).figures.rate()).toList();
-        say("| %s | %s | %s | %.2f (%.2f to %.2f) |", load, cell(synod), cell(zooKeeper),
+            .mapToObj(runLoads -> synod.get(runLoads).figures.rate() / zooKeeper.get(runLoads).figures.rate()).toList();
+        output("| %s | %s | %s | %.2f (%.2f to %.2f) |", load, cell(synod), cell(zooKeeper),
             Metric.median(ratios, Double::doubleValue), Collections.min(ratios), Collections.max(ratios));
     }
 

@@ -2,7 +2,6 @@
 package io.synod.bench.synod;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
@@ -33,13 +32,13 @@ public final class AnswersMain
         "append", "produce", "submit", "query-linearizable", "query-local",
         "polled-append", "polled-query-linearizable", "polled-query-local");
 
-    /** The kinds for members that host a store: a plain append, and the store's operations. */
+    /** The kinds for members that run a store: a plain append, and the store's operations. */
     public static final List<String> STORE_KINDS = List.of("append", "put", "get", "lock-and-release");
 
     private static final int WINDOW = 1024;
     private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The kinds take turns, so that other load on the machine affects all of them equally. */
+    /** The time for which a kind runs before the next. They alternate, so that other load affects all equally. */
     private static final long TURN_NS = 200_000_000L;
 
     private AnswersMain()
@@ -61,14 +60,34 @@ public final class AnswersMain
         {
             // The first request is not timed, because it may have to open a connection.
             requests.send(1);
-            one(requests, times);
-            rates.add(many(requests));
+            measureLatency();
+            measureRate();
         }
 
-        private long medianRate()
+        private void measureLatency() throws InterruptedException, ExecutionException
         {
-            Collections.sort(rates);
-            return rates.get(rates.size() / 2);
+            long beginNs = System.nanoTime();
+            final long endNs = beginNs + TURN_NS;
+            while (beginNs - endNs < 0)
+            {
+                requests.send(1);
+                final long doneNs = System.nanoTime();
+                times.recordValue(Math.min(LONGEST_NS, doneNs - beginNs));
+                beginNs = doneNs;
+            }
+        }
+
+        private void measureRate() throws InterruptedException, ExecutionException
+        {
+            final long beginNs = System.nanoTime();
+            long count = 0;
+            while (System.nanoTime() - beginNs < TURN_NS)
+            {
+                requests.send(WINDOW);
+                count++;
+            }
+            requests.await();
+            rates.add(count * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - beginNs));
         }
     }
 
@@ -86,9 +105,10 @@ public final class AnswersMain
             for (int i = 0; i < kinds.size(); i++)
             {
                 final Histogram times = figures.get(i).times;
+                final List<Long> rates = figures.get(i).rates.stream().sorted().toList();
                 System.out.printf(Locale.ROOT, "%s | %,.0f | %,.0f | %,d |%n", kinds.get(i),
                     times.getValueAtPercentile(50) / 1e3, times.getValueAtPercentile(99) / 1e3,
-                    figures.get(i).medianRate());
+                    rates.get(rates.size() / 2));
             }
         }
     }
@@ -100,13 +120,6 @@ public final class AnswersMain
             IntStream.range(0, 2 * WINDOW).mapToObj(i -> DistributedLock.of(store, "bench-" + i)).toList();
         final long[] count = { 0 };
         return () -> locks.get((int)(++count[0] % locks.size())).acquireAsync().thenCompose(HeldLock::release);
-    }
-
-    /** Appends through a producer with a stable identity. */
-    private static Calls.Sender producing(final LogProducer producer, final byte[] command)
-    {
-        final long[] number = { producer.lastNumber() };
-        return () -> producer.append(++number[0], command);
     }
 
     private static List<Figures> measure(
@@ -131,46 +144,22 @@ public final class AnswersMain
         return switch (kind)
         {
             case "append" -> new Calls.OfFutures(() -> log.append(text));
-            case "produce" -> new Calls.OfFutures(producing(log.openProducer("bench").join(), text));
+            case "produce" ->
+            {
+                final LogProducer producer = log.openProducer("bench").join();
+                final long[] number = { producer.lastNumber() };
+                yield new Calls.OfFutures(() -> producer.append(++number[0], text));
+            }
             case "submit" -> new Calls.OfFutures(() -> log.submit(text));
             case "query-linearizable" -> new Calls.OfFutures(() -> log.query(text, Consistency.LINEARIZABLE));
             case "query-local" -> new Calls.OfFutures(() -> log.query(text, Consistency.LOCAL));
-            case "polled-append" -> PolledCalls.ofCommands(log, text);
-            case "polled-query-linearizable" -> PolledCalls.ofQueries(log, text, Consistency.LINEARIZABLE);
-            case "polled-query-local" -> PolledCalls.ofQueries(log, text, Consistency.LOCAL);
+            case "polled-append" -> new PolledCalls(log.newAppender(), text);
+            case "polled-query-linearizable" -> new PolledCalls(log.newQuerier(), text, Consistency.LINEARIZABLE);
+            case "polled-query-local" -> new PolledCalls(log.newQuerier(), text, Consistency.LOCAL);
             case "put" -> new Calls.OfFutures(() -> store.put("bench", text));
             case "get" -> new Calls.OfFutures(() -> store.get("bench"));
             case "lock-and-release" -> new Calls.OfFutures(locking(store));
             default -> throw new IllegalArgumentException("there is no kind " + kind + ": " + KINDS);
         };
-    }
-
-    private static void one(final Calls requests, final Histogram times)
-        throws InterruptedException, ExecutionException
-    {
-        long beginNs = System.nanoTime();
-        final long endNs = beginNs + TURN_NS;
-        while (beginNs - endNs < 0)
-        {
-            requests.send(1);
-            final long doneNs = System.nanoTime();
-            times.recordValue(Math.min(LONGEST_NS, doneNs - beginNs));
-            beginNs = doneNs;
-        }
-    }
-
-    /** Returns the rate per second with a full window. */
-    private static long many(final Calls requests) throws InterruptedException, ExecutionException
-    {
-        final long beginNs = System.nanoTime();
-        final long endNs = beginNs + TURN_NS;
-        long count = 0;
-        while (System.nanoTime() - endNs < 0)
-        {
-            requests.send(WINDOW);
-            count++;
-        }
-        requests.await();
-        return count * TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - beginNs);
     }
 }

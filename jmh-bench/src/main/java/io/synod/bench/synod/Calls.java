@@ -20,16 +20,18 @@ interface Calls extends AutoCloseable
     void await() throws InterruptedException, ExecutionException;
 
     @Override
-    void close();
+    default void close()
+    {
+    }
 
     final class OfFutures implements Calls
     {
         private static final int CAPACITY = 1 << 20;
 
         private final Sender sender;
-        private final Semaphore room = new Semaphore(CAPACITY);
+        private final Semaphore permits = new Semaphore(CAPACITY);
         private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
-        private int taken;
+        private int reserved;
 
         OfFutures(final Sender sender)
         {
@@ -45,25 +47,19 @@ interface Calls extends AutoCloseable
                 return;
             }
             // Acquire the permits beyond the window once, and release them at the end.
-            final int beyond = CAPACITY - window - taken;
-            room.acquire(beyond + 1);
-            taken += beyond;
-            last = sender.send().whenComplete((value, failure) -> room.release());
+            final int beyond = CAPACITY - window - reserved;
+            permits.acquire(beyond + 1);
+            reserved += beyond;
+            last = sender.send().whenComplete((value, failure) -> permits.release());
         }
 
         @Override
         public void await() throws InterruptedException, ExecutionException
         {
-            room.acquire(CAPACITY - taken);
-            room.release(CAPACITY);
-            taken = 0;
+            permits.acquire(CAPACITY - reserved);
+            permits.release(CAPACITY);
+            reserved = 0;
             last.get();
-        }
-
-        @Override
-        public void close()
-        {
-            // The client owns the connections.
         }
     }
 }

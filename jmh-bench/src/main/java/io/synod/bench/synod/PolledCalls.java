@@ -1,52 +1,60 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.synod;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import io.synod.AckHandler;
+import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.Consistency;
-import io.synod.OrderedLog;
 import io.synod.Querier;
 
 /** Requests whose responses the sending thread polls for. */
-abstract class PolledCalls implements Calls
+final class PolledCalls implements Calls
 {
     private final IdleStrategy idle = new YieldingIdleStrategy();
     private final AutoCloseable source;
-    final DirectBuffer text;
+    /** Offers one request, and returns false under back pressure. */
+    private final BooleanSupplier offer;
+    private final IntSupplier poll;
     private int waiting;
 
-    private PolledCalls(final AutoCloseable source, final byte[] text)
+    PolledCalls(final Appender appender, final byte[] command)
     {
-        this.source = source;
-        this.text = new UnsafeBuffer(text);
+        final DirectBuffer bytes = new UnsafeBuffer(command);
+        final AckHandler onAck = (requestId, sequence, durability) -> waiting--;
+        source = appender;
+        offer = () -> appender.offer(bytes, 0, bytes.capacity()) > 0;
+        poll = () -> appender.poll(onAck);
     }
 
-    /** Returns false under back pressure. */
-    abstract boolean offer();
-
-    abstract int poll();
-
-    final void onAnswer()
+    PolledCalls(final Querier querier, final byte[] query, final Consistency consistency)
     {
-        waiting--;
+        final DirectBuffer bytes = new UnsafeBuffer(query);
+        final AnswerHandler onAnswer = (queryId, sequence, buffer, offset, length) -> waiting--;
+        source = querier;
+        offer = () -> querier.ask(bytes, 0, bytes.capacity(), consistency) > 0;
+        poll = () -> querier.poll(onAnswer);
     }
 
     @Override
     public final void send(final int window)
     {
-        while (!offer())
+        while (!offer.getAsBoolean())
         {
-            idle.idle(poll());
+            idle.idle(poll.getAsInt());
         }
         waiting++;
         while (waiting >= window)
         {
-            idle.idle(poll());
+            idle.idle(poll.getAsInt());
         }
     }
 
@@ -55,7 +63,7 @@ abstract class PolledCalls implements Calls
     {
         while (waiting > 0)
         {
-            idle.idle(poll());
+            idle.idle(poll.getAsInt());
         }
     }
 
@@ -63,43 +71,5 @@ abstract class PolledCalls implements Calls
     public final void close()
     {
         CloseHelper.close(source);
-    }
-
-    static Calls ofCommands(final OrderedLog log, final byte[] command)
-    {
-        final Appender appender = log.newAppender();
-        return new PolledCalls(appender, command)
-        {
-            @Override
-            boolean offer()
-            {
-                return appender.offer(text, 0, text.capacity()) > 0;
-            }
-
-            @Override
-            int poll()
-            {
-                return appender.poll((requestId, sequence, durability) -> onAnswer());
-            }
-        };
-    }
-
-    static Calls ofQueries(final OrderedLog log, final byte[] query, final Consistency consistency)
-    {
-        final Querier querier = log.newQuerier();
-        return new PolledCalls(querier, query)
-        {
-            @Override
-            boolean offer()
-            {
-                return querier.ask(text, 0, text.capacity(), consistency) > 0;
-            }
-
-            @Override
-            int poll()
-            {
-                return querier.poll((queryId, sequence, buffer, offset, length) -> onAnswer());
-            }
-        };
     }
 }

@@ -53,15 +53,8 @@ final class StoreLoadClient implements Client
             return false;
         }
         final String key = StoreContender.key(number);
-        calls.add(new Call(number, isReading ? store.get(key) : store.put(key, copy(command, length))));
+        calls.add(new Call(number, isReading ? store.get(key) : store.put(key, Client.copyOf(command, length))));
         return true;
-    }
-
-    private static byte[] copy(final DirectBuffer command, final int length)
-    {
-        final byte[] value = new byte[length];
-        command.getBytes(0, value);
-        return value;
     }
 
     @Override

@@ -22,15 +22,15 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 
 /**
- * Synod itself. Options of the setup that begin with {@code transport.} are for members and clients, all others for
- * members only.
+ * Runs Synod as a contender. Options that begin with {@code transport.} apply to members and clients, and all others
+ * only to members.
  */
 public final class SynodContender implements Contender
 {
-    /** An option of the setup: MiB of the state machine that each member hosts. */
+    /** The key of an option: the size in MiB of the state machine on each member. */
     public static final String STATE = "bench.state";
 
-    /** An option of the setup: if it is present, each member serves HTTP on the port after its own. */
+    /** The key of an option: if it is present, each member serves HTTP on the port after its own. */
     public static final String HTTP = "bench.http";
 
     @Override
@@ -84,7 +84,7 @@ public final class SynodContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup)
     {
-        return SynodLoadClient.connect(newClient(setup));
+        return new SynodLoadClient(newClient(setup));
     }
 
     public static SynodClient newClient(final ClusterSetup setup)

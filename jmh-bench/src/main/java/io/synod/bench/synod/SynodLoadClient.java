@@ -24,28 +24,22 @@ final class SynodLoadClient implements Client, AckHandler
     private long firstRequestId;
     private Acks acks = SynodLoadClient::beforeAnyOffer;
 
-    private SynodLoadClient(final SynodClient client)
+    SynodLoadClient(final SynodClient client)
     {
         this.client = client;
         appender = client.newAppender();
-    }
-
-    static SynodLoadClient connect(final SynodClient client)
-    {
-        final SynodLoadClient connected = new SynodLoadClient(client);
         final IdleStrategy idle = new YieldingIdleStrategy();
         final long deadlineNs = System.nanoTime() + CONNECT_NS;
-        while (!connected.appender.isConnected())
+        while (!appender.isConnected())
         {
-            idle.idle(connected.appender.poll(connected));
+            idle.idle(appender.poll(this));
             if (System.nanoTime() - deadlineNs >= 0)
             {
-                final String obstacle = Appender.describe(connected.appender.obstacle());
-                connected.close();
+                final String obstacle = Appender.describe(appender.obstacle());
+                client.close();
                 throw new IllegalStateException("not connected after a minute: " + obstacle);
             }
         }
-        return connected;
     }
 
     private static void beforeAnyOffer(final long number)

@@ -31,7 +31,7 @@ public sealed class TopicContender implements Contender
 {
     private final SynodContender synod = new SynodContender();
 
-    /** The same with a producer that has a stable identity. */
+    /** The same topic, with a producer that has a stable identity. */
     public static final class Numbered extends TopicContender
     {
         @Override

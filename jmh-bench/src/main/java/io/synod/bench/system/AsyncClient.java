@@ -14,16 +14,16 @@ public abstract class AsyncClient implements Client
 {
     private static final Long LOST = -1L;
 
-    private final ManyToOneConcurrentArrayQueue<Long> ended;
+    private final ManyToOneConcurrentArrayQueue<Long> completed;
     private final int limit;
     private int inFlight;
     private volatile Thread sleeper;
 
-    /** A client with up to {@code limit} commands in flight, which must be a power of two. */
+    /** Creates a client with up to {@code limit} commands in flight, which must be a power of two. */
     protected AsyncClient(final int limit)
     {
         this.limit = limit;
-        ended = new ManyToOneConcurrentArrayQueue<>(limit);
+        completed = new ManyToOneConcurrentArrayQueue<>(limit);
     }
 
     /**
@@ -54,7 +54,7 @@ public abstract class AsyncClient implements Client
 
     private void add(final Long number)
     {
-        ended.add(number);
+        completed.add(number);
         final Thread waiting = sleeper;
         if (waiting != null)
         {
@@ -82,22 +82,22 @@ public abstract class AsyncClient implements Client
     @Override
     public final boolean awaitAck(final long atMostNs)
     {
-        if (inFlight > 0 && ended.isEmpty())
+        if (inFlight > 0 && completed.isEmpty())
         {
             sleeper = Thread.currentThread();
-            if (ended.isEmpty())
+            if (completed.isEmpty())
             {
                 LockSupport.parkNanos(this, atMostNs);
             }
             sleeper = null;
         }
-        return !ended.isEmpty();
+        return !completed.isEmpty();
     }
 
     @Override
     public int poll(final Acks acks)
     {
-        return ended.drain(number ->
+        return completed.drain(number ->
         {
             inFlight--;
             if (number >= 0)

@@ -36,6 +36,14 @@ public interface Client extends AutoCloseable
     @Override
     void close();
 
+    /** Copies an offered command, for libraries that take a byte array. */
+    static byte[] copyOf(final DirectBuffer command, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        command.getBytes(0, bytes);
+        return bytes;
+    }
+
     @FunctionalInterface
     interface Acks
     {

@@ -38,13 +38,22 @@ public record ClusterSetup(
         EQUAL
     }
 
-    /** The first of a member's ports, on the loopback address. Ids count from 0; {@code members} is the client. */
+    /**
+     * The first of a member's ports, on the loopback address. Member ids count from 0, and the id {@code members} means
+     * the client.
+     */
     public int port(final int memberId)
     {
         return firstPort + memberId * PORTS;
     }
 
-    /** Where a member may write. The directory may not exist yet. */
+    /** The host and port of a member's port with this offset from its first. */
+    public String address(final int memberId, final int portOffset)
+    {
+        return "127.0.0.1:" + (port(memberId) + portOffset);
+    }
+
+    /** The directory in which a member may write. It may not exist yet. */
     public Path directoryOf(final int memberId)
     {
         return directory.resolve(Integer.toString(memberId));

@@ -11,7 +11,9 @@ import java.util.ServiceLoader;
  */
 public interface Contender
 {
-    /** An option of the setup: {@code true} if clients read what they have written once, instead of writing. */
+    /**
+     * The key of an option in {@link ClusterSetup#options}. If true, clients write their data once and then read it.
+     */
     String READS = "bench.reads";
 
     /** Looks for a contender among the classes of a loader. */
@@ -36,13 +38,13 @@ public interface Contender
         return true;
     }
 
-    /** Whether it can only be measured with one command in flight, from one client. */
+    /** Whether the system can only be measured with one command in flight, from one client. */
     default boolean takesOneAtATime()
     {
         return false;
     }
 
-    /** Whether it implements {@link ClusterSetup.FailOver#EQUAL}. */
+    /** Whether the system supports {@link ClusterSetup.FailOver#EQUAL}. */
     default boolean hasEqualTimeouts()
     {
         return false;
@@ -51,7 +53,10 @@ public interface Contender
     /** One line for the report with the chosen settings, in the system's own notation. */
     String settings(ClusterSetup setup);
 
-    /** Starts a member in this process; ids count from 0. It need not have found the others when this returns. */
+    /**
+     * Starts a member in this process; ids count from 0. It need not have connected to the other members when this
+     * returns.
+     */
     Member startMember(ClusterSetup setup, int memberId) throws Exception;
 
     /** Connects a client for one thread. Returns when commands can be offered, or fails after a minute. */

@@ -80,11 +80,9 @@ public abstract class TopicLoad extends AsyncClient
         {
             return false;
         }
-        final byte[] value = new byte[length];
-        command.getBytes(0, value);
         try
         {
-            send(keys[(int)(number % KEYS)], value);
+            send(keys[(int)(number % KEYS)], Client.copyOf(command, length));
         }
         catch (final Exception ex)
         {

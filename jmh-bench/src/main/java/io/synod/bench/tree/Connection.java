@@ -8,14 +8,12 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** A client with a session. It checks that replies come in the order of its requests, and that none is an error. */
+/**
+ * A ZooKeeper client connection with a session. It checks that replies come in the order of its requests, and that none
+ * is an error.
+ */
 final class Connection implements AutoCloseable
 {
-    interface Replies
-    {
-        void onReply();
-    }
-
     static final int NODE_EXISTS = -110;
 
     private static final int TIMEOUT_MS = 40_000;
@@ -34,13 +32,11 @@ final class Connection implements AutoCloseable
         channel = SocketChannel.open(server);
         channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
         write(Request.connect(TIMEOUT_MS));
-        awaitFrame();
-        // The protocol's version, the timeout, and then the session.
-        if (in.getLong(3 * Integer.BYTES) == 0)
+        // The session id follows the length, the protocol version and the timeout.
+        if (takeFrame().getLong(3 * Integer.BYTES) == 0)
         {
             throw new IOException(server + " has refused a session");
         }
-        skipFrame();
     }
 
     SocketChannel channel()
@@ -68,10 +64,10 @@ final class Connection implements AutoCloseable
         }
     }
 
-    /** Sends a request, and does not wait for its reply. */
+    /** Gives a request the next xid and sends it, without waiting for its reply. */
     void send(final ByteBuffer request) throws IOException
     {
-        Request.number(request, ++sent);
+        request.putInt(Integer.BYTES, ++sent);
         write(request);
     }
 
@@ -79,36 +75,26 @@ final class Connection implements AutoCloseable
     int call(final ByteBuffer request) throws IOException
     {
         send(request);
-        awaitFrame();
-        while (in.getInt(Integer.BYTES) == EVENT_XID)
+        ByteBuffer frame = takeFrame();
+        while (frame.getInt(Integer.BYTES) == EVENT_XID)
         {
             events++;
-            skipFrame();
-            awaitFrame();
+            frame = takeFrame();
         }
-        final int error = in.getInt(ERROR_AT);
         answered++;
-        skipFrame();
-        return error;
+        return frame.getInt(ERROR_AT);
     }
 
-    private void awaitFrame() throws IOException
+    /** Waits for the next frame, and returns a copy of it that includes the length prefix. */
+    private ByteBuffer takeFrame() throws IOException
     {
-        while (!hasFrame())
+        while (in.position() < Integer.BYTES || in.position() < Integer.BYTES + in.getInt(0))
         {
             fill();
         }
-    }
-
-    private boolean hasFrame()
-    {
-        return in.position() >= Integer.BYTES && in.position() >= Integer.BYTES + in.getInt(0);
-    }
-
-    private void skipFrame()
-    {
-        final int end = in.position();
-        in.position(Integer.BYTES + in.getInt(0)).limit(end).compact();
+        final byte[] frame = new byte[Integer.BYTES + in.getInt(0)];
+        in.flip().get(frame).compact();
+        return ByteBuffer.wrap(frame);
     }
 
     private void fill() throws IOException
@@ -119,7 +105,7 @@ final class Connection implements AutoCloseable
         }
     }
 
-    void read(final Replies replies) throws IOException
+    void read(final Runnable onReply) throws IOException
     {
         fill();
         final int end = in.position();
@@ -139,7 +125,7 @@ final class Connection implements AutoCloseable
             {
                 throw new IOException("reply " + xid + " with error " + error + " instead of " + answered);
             }
-            replies.onReply();
+            onReply.run();
         }
         in.position(at).limit(end).compact();
     }

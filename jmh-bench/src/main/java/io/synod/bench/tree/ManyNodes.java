@@ -9,7 +9,7 @@ import java.util.Locale;
 /** A client that creates, watches and changes many znodes, in directories of a thousand. */
 public final class ManyNodes implements AutoCloseable
 {
-    private static final int PART = 100;
+    private static final int BATCH = 100;
     private static final int IN_DIRECTORY = 1_000;
     private static final int IN_FLIGHT = 20;
     private static final String ROOT = "/many";
@@ -40,9 +40,9 @@ public final class ManyNodes implements AutoCloseable
         {
             connection.call(Request.create(directory(node), new byte[0]));
         }
-        for (int node = 0; node < count; node += PART)
+        for (int node = 0; node < count; node += BATCH)
         {
-            final ByteBuffer[] parts = new ByteBuffer[Math.min(PART, count - node)];
+            final ByteBuffer[] parts = new ByteBuffer[Math.min(BATCH, count - node)];
             for (int i = 0; i < parts.length; i++)
             {
                 parts[i] = Request.create(path(node + i), data);
@@ -63,19 +63,11 @@ public final class ManyNodes implements AutoCloseable
     {
         while (connection.inFlight() > inFlight)
         {
-            read();
+            connection.read(() -> {});
         }
     }
 
-    private void read() throws IOException
-    {
-        connection.read(() ->
-        {
-            // The connection counts the replies.
-        });
-    }
-
-    /** Sets a watch on each of the first nodes. */
+    /** Sets a watch on each of the first {@code count} nodes. */
     public void watch(final int count) throws IOException
     {
         for (int node = 0; node < count; node++)
@@ -85,12 +77,12 @@ public final class ManyNodes implements AutoCloseable
         awaitReplies(0);
     }
 
-    /** Changes the first nodes. */
+    /** Changes the first {@code count} nodes. */
     public void change(final int count) throws IOException
     {
         for (int node = 0; node < count; node++)
         {
-            sendOne(Request.setData(path(node), new byte[PART]));
+            sendOne(Request.setData(path(node), new byte[BATCH]));
         }
         awaitReplies(0);
     }
@@ -100,7 +92,7 @@ public final class ManyNodes implements AutoCloseable
     {
         while (connection.events() < count)
         {
-            read();
+            connection.read(() -> {});
         }
     }
 

@@ -13,7 +13,6 @@ final class Request
     static final int MULTI = 14;
     static final int CLOSE_SESSION = -11;
 
-    private static final int XID_AT = Integer.BYTES;
     private static final int MULTI_HEAD_LENGTH = 2 * Integer.BYTES + 1;
     private static final int ALL_PERMISSIONS = 31;
     private static final int PASSWORD_LENGTH = 16;
@@ -31,12 +30,6 @@ final class Request
     private static ByteBuffer end(final ByteBuffer request)
     {
         return request.flip().putInt(0, request.limit() - Integer.BYTES);
-    }
-
-    /** Sets the xid, which identifies the reply. */
-    static void number(final ByteBuffer request, final int xid)
-    {
-        request.putInt(XID_AT, xid);
     }
 
     static ByteBuffer connect(final int timeoutMs)

@@ -40,7 +40,7 @@ public final class TreeLoad implements AutoCloseable
     private static final double NANOS_PER_MICRO = 1e3;
     private static final String ROOT = "/bench";
 
-    private final class Client implements Connection.Replies
+    private final class Client
     {
         private final Connection connection;
         private final String path;
@@ -51,6 +51,7 @@ public final class TreeLoad implements AutoCloseable
         private int first;
         private int answered;
         private int created;
+        private final Runnable replyHandler = this::onReply;
 
         private Client(final Connection connection, final String path)
         {
@@ -71,17 +72,16 @@ public final class TreeLoad implements AutoCloseable
             });
         }
 
-        @Override
-        public void onReply()
+        private void onReply()
         {
             latencies.recordValue(System.nanoTime() - sentNs[first]);
             first = first + 1 & MAX_IN_FLIGHT - 1;
             answered++;
         }
 
-        private void turn(final Kind kind, final boolean isEnding) throws IOException
+        private void poll(final Kind kind, final boolean isEnding) throws IOException
         {
-            connection.read(this);
+            connection.read(replyHandler);
             for (; answered > 0; answered--)
             {
                 if (!isEnding)
@@ -150,7 +150,7 @@ public final class TreeLoad implements AutoCloseable
         final long toNs = fromNs + (long)(seconds * TimeUnit.SECONDS.toNanos(1));
         while (System.nanoTime() - toNs < 0)
         {
-            turn(kind, false);
+            poll(kind, false);
         }
         final long count = latencies.getTotalCount();
         final double took = (System.nanoTime() - fromNs) / (double)TimeUnit.SECONDS.toNanos(1);
@@ -160,14 +160,14 @@ public final class TreeLoad implements AutoCloseable
             {
                 throw new IOException("requests are not answered");
             }
-            turn(kind, true);
+            poll(kind, true);
         }
         return new Figures(latencies.getTotalCount(), count / took,
             latencies.getValueAtPercentile(50) / NANOS_PER_MICRO, latencies.getValueAtPercentile(99) / NANOS_PER_MICRO,
             latencies.getMaxValue() / NANOS_PER_MICRO);
     }
 
-    private void turn(final Kind kind, final boolean isEnding) throws IOException
+    private void poll(final Kind kind, final boolean isEnding) throws IOException
     {
         try
         {
@@ -175,7 +175,7 @@ public final class TreeLoad implements AutoCloseable
             {
                 try
                 {
-                    ((Client)key.attachment()).turn(kind, isEnding);
+                    ((Client)key.attachment()).poll(kind, isEnding);
                 }
                 catch (final IOException ex)
                 {

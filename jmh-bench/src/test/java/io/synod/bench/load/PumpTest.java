@@ -26,16 +26,16 @@ final class PumpTest
     {
         final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 10, 0, 0, 100), System.nanoTime(), 0);
 
-        pump.turn(System.nanoTime());
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
+        pump.doWork(System.nanoTime());
         assertEquals(10, client.taken.size());
         client.ackable = 3;
-        pump.turn(System.nanoTime());
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
+        pump.doWork(System.nanoTime());
 
         assertEquals(13, client.taken.size());
         assertEquals(10, pump.inFlight());
-        assertEquals(3, pump.acksThatCount());
+        assertEquals(3, pump.result(0, 0).acks());
     }
 
     @Test
@@ -45,12 +45,12 @@ final class PumpTest
         final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
 
         client.ackable = 100;
-        pump.turn(startNs + SECOND_NS / 2);
+        pump.doWork(startNs + SECOND_NS / 2);
 
         // Due at 0, 100 .. 500 ms, and all told now, half a second after the start.
-        assertEquals(6, pump.acksThatCount());
-        assertTrue(pump.latencies().getMaxValue() >= SECOND_NS / 2);
-        assertTrue(pump.latencies().getMinValue() < System.nanoTime() - startNs - SECOND_NS / 4);
+        assertEquals(6, pump.result(0, 0).acks());
+        assertTrue(pump.result(0, 0).latencies().getMaxValue() >= SECOND_NS / 2);
+        assertTrue(pump.result(0, 0).latencies().getMinValue() < System.nanoTime() - startNs - SECOND_NS / 4);
     }
 
     @Test
@@ -60,10 +60,10 @@ final class PumpTest
         final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
 
         client.isFull = true;
-        pump.turn(startNs + SECOND_NS);
+        pump.doWork(startNs + SECOND_NS);
         assertEquals(0, client.taken.size());
         client.isFull = false;
-        pump.turn(startNs + SECOND_NS);
+        pump.doWork(startNs + SECOND_NS);
 
         assertEquals(11, client.taken.size());
     }
@@ -74,7 +74,7 @@ final class PumpTest
         final long startNs = System.nanoTime() - 2 * SECOND_NS;
         final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
         client.isFull = true;
-        pump.turn(startNs + SECOND_NS);
+        pump.doWork(startNs + SECOND_NS);
         assertFalse(pump.isDrained());
         assertEquals(0, pump.inFlight());
 
@@ -83,9 +83,9 @@ final class PumpTest
         pump.drain();
 
         assertTrue(pump.isDrained());
-        assertEquals(10, pump.latencies().getTotalCount());
-        assertTrue(pump.latencies().getMinValue() >= SECOND_NS);
-        assertEquals(0, pump.neverAcked());
+        assertEquals(10, pump.result(0, 0).latencies().getTotalCount());
+        assertTrue(pump.result(0, 0).latencies().getMinValue() >= SECOND_NS);
+        assertEquals(0, pump.result(0, 0).neverAcked());
     }
 
     @Test
@@ -94,11 +94,11 @@ final class PumpTest
         final long startNs = System.nanoTime() - 2 * SECOND_NS;
         final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
         client.isFull = true;
-        pump.turn(startNs + SECOND_NS);
+        pump.doWork(startNs + SECOND_NS);
         pump.drain();
 
         assertFalse(pump.isDrained());
-        assertEquals(10, pump.neverAcked());
+        assertEquals(10, pump.result(0, 0).neverAcked());
     }
 
     @Test
@@ -107,14 +107,14 @@ final class PumpTest
         final long startNs = System.nanoTime();
         final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
 
-        pump.turn(startNs);
+        pump.doWork(startNs);
         assertEquals(0, client.sleeps, "it has just offered one");
-        pump.turn(startNs + SECOND_NS / 20);
+        pump.doWork(startNs + SECOND_NS / 20);
         assertEquals(1, client.sleeps);
-        pump.turn(startNs + SECOND_NS / 10 - 50_000);
+        pump.doWork(startNs + SECOND_NS / 10 - 50_000);
         assertEquals(1, client.sleeps, "the next is due in 50 us");
         client.isFull = true;
-        pump.turn(startNs + SECOND_NS / 10);
+        pump.doWork(startNs + SECOND_NS / 10);
         assertEquals(2, client.sleeps, "it is due, and not taken");
     }
 
@@ -123,10 +123,10 @@ final class PumpTest
     {
         final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 100, 0, 0, 100), System.nanoTime(), 0);
 
-        pump.turn(System.nanoTime());
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
+        pump.doWork(System.nanoTime());
         assertEquals(0, client.sleeps, "there was room");
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
 
         assertEquals(1, client.sleeps);
     }
@@ -137,19 +137,19 @@ final class PumpTest
         final long startNs = System.nanoTime();
         final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 1, 0, 100, 1), startNs, 0);
 
-        pump.turn(startNs);
-        pump.turn(startNs);
+        pump.doWork(startNs);
+        pump.doWork(startNs);
         assertEquals(100, pump.inFlight());
         client.ackable = 100;
-        pump.turn(startNs + 80 * SECOND_NS);
+        pump.doWork(startNs + 80 * SECOND_NS);
         assertEquals(0, pump.inFlight());
         client.ackable = 0;
-        pump.turn(startNs + 80 * SECOND_NS);
-        pump.turn(startNs + 80 * SECOND_NS);
+        pump.doWork(startNs + 80 * SECOND_NS);
+        pump.doWork(startNs + 80 * SECOND_NS);
 
         assertEquals(1, pump.inFlight());
-        assertEquals(0, pump.acksThatCount());
-        assertEquals(0, pump.latencies().getTotalCount());
+        assertEquals(0, pump.result(0, 0).acks());
+        assertEquals(0, pump.result(0, 0).latencies().getTotalCount());
     }
 
     @Test
@@ -158,24 +158,24 @@ final class PumpTest
         client.acked = 7;
         final Pump pump = new Pump(client, Load.closed(8, Load.UNTIL_WARM, 100), System.nanoTime(), 7);
         pump.measureFrom(System.nanoTime());
-        pump.turn(System.nanoTime());
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
+        pump.doWork(System.nanoTime());
         assertEquals(7, client.taken.element());
         assertEquals(100, pump.inFlight());
 
         pump.narrow(System.nanoTime());
         client.ackable = 100;
-        pump.turn(System.nanoTime());
-        assertEquals(100, pump.acksThatCount());
+        pump.doWork(System.nanoTime());
+        assertEquals(100, pump.result(0, 0).acks());
         pump.measureFrom(System.nanoTime());
         client.ackable = 1;
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
 
         assertEquals(108, pump.acks());
         assertEquals(0, pump.inFlight());
-        assertEquals(1, pump.acksThatCount());
-        assertEquals(1, pump.latencies().getTotalCount());
-        assertEquals(4, pump.rateSpread(), "all acknowledgements are in one quarter");
+        assertEquals(1, pump.result(0, 0).acks());
+        assertEquals(1, pump.result(0, 0).latencies().getTotalCount());
+        assertEquals(4, pump.result(0, 0).rateSpread(), "all acknowledgements are in one quarter");
     }
 
     @Test
@@ -183,7 +183,7 @@ final class PumpTest
     {
         final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 2, 0, 0, 100), System.nanoTime(), 0);
         client.ackable = 1;
-        pump.turn(System.nanoTime());
+        pump.doWork(System.nanoTime());
 
         assertThrows(IllegalStateException.class, () -> pump.onAck(0));
         assertThrows(IllegalStateException.class, () -> pump.onAck(2));
@@ -194,14 +194,14 @@ final class PumpTest
     {
         final long startNs = System.nanoTime() - SECOND_NS;
         final Pump pump = new Pump(client, new Load(Kind.FAIL_OVER, 8, 100, 10, 0, 100), startNs, 0);
-        pump.turn(startNs);
+        pump.doWork(startNs);
         pump.onLeaderKilled(startNs + SECOND_NS / 4);
 
         client.ackable = 1;
-        pump.turn(startNs + SECOND_NS / 5);
+        pump.doWork(startNs + SECOND_NS / 5);
         assertEquals(0, pump.recoveredNs(), "it was offered before");
         client.ackable = 100;
-        pump.turn(startNs + SECOND_NS / 2);
+        pump.doWork(startNs + SECOND_NS / 2);
 
         assertTrue(pump.recoveredNs() >= SECOND_NS * 3 / 4, "acknowledged a second after the start at the earliest");
     }

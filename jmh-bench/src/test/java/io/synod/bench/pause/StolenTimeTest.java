@@ -20,7 +20,7 @@ final class StolenTimeTest
     {
         final Path file = directory.resolve("stat");
         Files.writeString(file, "cpu  100 0 50 1000 5 0 7 40 30 0\ncpu0 100 0 50 1000 5 0 7 40 30 0\n");
-        final StolenTime stolen = StolenTime.start(file);
+        final StolenTime stolen = new StolenTime(file);
         assertEquals(0, stolen.share(), "no time has passed");
         Files.writeString(file, "cpu  130 10 60 1020 5 0 7 70 60 0\ncpu0 130 10 60 1020 5 0 7 70 60 0\n");
         assertEquals(0.3, stolen.share(), 1e-9);
@@ -30,6 +30,6 @@ final class StolenTimeTest
     @Test
     void isNoneWhereNobodyCounts()
     {
-        assertEquals(0, StolenTime.start(directory.resolve("nothing")).share());
+        assertEquals(0, new StolenTime(directory.resolve("nothing")).share());
     }
 }

@@ -38,12 +38,12 @@ public final class AeronClusterContender implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId)
     {
-        return AeronClusterMember.start(setup, memberId);
+        return new AeronClusterMember(setup, memberId);
     }
 
     @Override
     public Client connect(final ClusterSetup setup)
     {
-        return ClusterClient.connect(setup);
+        return new ClusterClient(setup);
     }
 }

@@ -14,50 +14,40 @@ import io.aeron.driver.ThreadingMode;
 import org.agrona.CloseHelper;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.AgentInvoker;
-import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
+import io.synod.support.Daemon;
 
 /**
- * A member. Its media driver, archive and consensus module share one thread, through Aeron's invokers. The service has
- * no invoker, and runs on a second thread. With fsync, the archive gets a third.
+ * An Aeron Cluster member. Its media driver, archive and consensus module share one thread, through Aeron's invokers.
+ * The service has no invoker, and runs on a second thread. With fsync, the archive gets a third.
  */
 final class AeronClusterMember implements Member
 {
-    private static final long MIN_PARK_NS = 1_000;
-    private static final long MAX_PARK_NS = 100_000;
-
     private final ClusterOptions options;
     private final EchoService service = new EchoService();
     private final Thread thread;
+    private final ClusteredServiceContainer container;
     private final CompletableFuture<Void> driverStarted = new CompletableFuture<>();
     private volatile boolean isClosed;
-    private ClusteredServiceContainer container;
 
-    private AeronClusterMember(final ClusterSetup setup, final int memberId)
+    AeronClusterMember(final ClusterSetup setup, final int memberId)
     {
         options = new ClusterOptions(setup, memberId);
-        thread = new Thread(this::run, "aeron-cluster-" + memberId);
-    }
-
-    static AeronClusterMember start(final ClusterSetup setup, final int memberId)
-    {
-        final AeronClusterMember member = new AeronClusterMember(setup, memberId);
-        member.thread.start();
-        member.driverStarted.join();
+        thread = Daemon.start("aeron-cluster-" + memberId, () -> run(setup.isForced()));
+        driverStarted.join();
         // During startup, the consensus module runs the driver while it waits for this service.
-        member.container = ClusteredServiceContainer.launch(member.options.service(member.service));
-        return member;
+        container = ClusteredServiceContainer.launch(options.service(service));
     }
 
-    private void run()
+    private void run(final boolean isForced)
     {
         try (MediaDriver driver = MediaDriver.launch(options.driver().threadingMode(ThreadingMode.INVOKER));
-            Archive archive = launchArchive(driver.sharedAgentInvoker());
+            Archive archive = launchArchive(driver.sharedAgentInvoker(), isForced);
             Aeron aeron = Aeron.connect(options.client()
                 .useConductorAgentInvoker(true)
                 .driverAgentInvoker(driver.sharedAgentInvoker())
@@ -65,14 +55,14 @@ final class AeronClusterMember implements Member
         {
             driverStarted.complete(null);
             // If the archive runs on this thread, its invoker also runs the driver.
-            final AgentInvoker below = archive.invoker() == null ? driver.sharedAgentInvoker() : archive.invoker();
-            try (ConsensusModule module = ConsensusModule.launch(consensusModule(aeron, below)))
+            final AgentInvoker invoker = archive.invoker() == null ? driver.sharedAgentInvoker() : archive.invoker();
+            try (ConsensusModule module = ConsensusModule.launch(consensusModule(aeron, invoker)))
             {
                 final AgentInvoker consensus = module.conductorAgentInvoker();
                 final IdleStrategy idle = new YieldingIdleStrategy();
                 while (!isClosed)
                 {
-                    idle.idle(below.invoke() + consensus.invoke());
+                    idle.idle(invoker.invoke() + consensus.invoke());
                 }
             }
         }
@@ -87,9 +77,9 @@ final class AeronClusterMember implements Member
      * Without fsync, the archive runs on this thread. With fsync it gets a separate one, so that the driver keeps
      * receiving during an fsync, and the next fsync covers all that has arrived.
      */
-    private Archive launchArchive(final AgentInvoker driver)
+    private Archive launchArchive(final AgentInvoker driver, final boolean isForced)
     {
-        if (!options.isForced())
+        if (!isForced)
         {
             return Archive.launch(options.archive()
                 .threadingMode(ArchiveThreadingMode.INVOKER)
@@ -98,7 +88,7 @@ final class AeronClusterMember implements Member
         final CompletableFuture<Archive> archive = CompletableFuture.supplyAsync(
             () -> Archive.launch(options.archive()
                 .threadingMode(ArchiveThreadingMode.SHARED)
-                .idleStrategySupplier(() -> new BackoffIdleStrategy(10, 20, MIN_PARK_NS, MAX_PARK_NS))));
+                .idleStrategySupplier(ClusterOptions::backoff)));
         while (!archive.isDone())
         {
             // The archive needs a running driver to start.
@@ -107,15 +97,15 @@ final class AeronClusterMember implements Member
         return archive.join();
     }
 
-    private ConsensusModule.Context consensusModule(final Aeron aeron, final AgentInvoker below)
+    private ConsensusModule.Context consensusModule(final Aeron aeron, final AgentInvoker invoker)
     {
         final ConsensusModule.Context context = options.consensusModule()
             .aeron(aeron)
             .ownsAeronClient(false)
             .errorCounter(aeron.addCounter(AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID, "errors"))
             .useAgentInvoker(true)
-            .idleStrategySupplier(() -> new InvokingIdle(below));
-        context.archiveContext().aeron(aeron).ownsAeronClient(false).agentInvoker(below);
+            .idleStrategySupplier(() -> new InvokingIdle(invoker));
+        context.archiveContext().aeron(aeron).ownsAeronClient(false).agentInvoker(invoker);
         return context;
     }
 
@@ -130,19 +120,11 @@ final class AeronClusterMember implements Member
     {
         CloseHelper.close(container);
         isClosed = true;
-        try
-        {
-            thread.join();
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-            LangUtil.rethrowUnchecked(ex);
-        }
+        Daemon.joinUninterruptibly(thread);
     }
 
     /** Runs the driver and the archive whenever the consensus module waits for them inside a call. */
-    private record InvokingIdle(AgentInvoker below) implements IdleStrategy
+    private record InvokingIdle(AgentInvoker invoker) implements IdleStrategy
     {
         @Override
         public void idle(final int workCount)
@@ -156,7 +138,7 @@ final class AeronClusterMember implements Member
         @Override
         public void idle()
         {
-            if (below.invoke() == 0)
+            if (invoker.invoke() == 0)
             {
                 YieldingIdleStrategy.INSTANCE.idle();
             }

@@ -39,31 +39,25 @@ final class ClusterClient implements Client, EgressListener
     private long keepAliveNs;
     private Acks acks;
 
-    private ClusterClient(final ClusterSetup setup)
+    ClusterClient(final ClusterSetup setup)
     {
         this.setup = setup;
-        driver = OneThreadDriver.launch(setup, setup.members());
-    }
-
-    static ClusterClient connect(final ClusterSetup setup)
-    {
-        final ClusterClient client = new ClusterClient(setup);
+        driver = new OneThreadDriver(setup, setup.members());
         try
         {
             final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
-            while (!client.isConnected())
+            while (!isConnected())
             {
-                client.driver.doWork();
+                driver.doWork();
                 if (System.nanoTime() - deadlineNs > 0)
                 {
                     throw new TimeoutException("no session");
                 }
             }
-            return client;
         }
         catch (final RuntimeException ex)
         {
-            client.close();
+            close();
             throw ex;
         }
     }
@@ -105,7 +99,7 @@ final class ClusterClient implements Client, EgressListener
             .ingressChannel(ClusterOptions.channel(setup))
             .ingressEndpoints(ClusterOptions.ingressEndpoints(setup))
             .egressChannel(
-                ClusterOptions.channel(setup) + "|endpoint=" + ClusterOptions.endpoint(setup, setup.members(), 0))
+                ClusterOptions.channel(setup) + "|endpoint=" + setup.address(setup.members(), 0))
             .egressListener(this)
             .idleStrategy(new YieldingIdleStrategy())
             .messageTimeoutNs(ATTEMPT_TIMEOUT_NS);
@@ -122,7 +116,7 @@ final class ClusterClient implements Client, EgressListener
         {
             return offerFragments(number, command, length);
         }
-        if (!isTaken(cluster.tryClaim(length, claim)))
+        if (!isAccepted(cluster.tryClaim(length, claim)))
         {
             return false;
         }
@@ -138,10 +132,10 @@ final class ClusterClient implements Client, EgressListener
         numberBuffer.putLong(0, number);
         parts[1].reset(numberBuffer, 0, Long.BYTES);
         parts[2].reset(command, Long.BYTES, length - Long.BYTES);
-        return isTaken(cluster.offer(parts));
+        return isAccepted(cluster.offer(parts));
     }
 
-    private static boolean isTaken(final long position)
+    private static boolean isAccepted(final long position)
     {
         if (position == Publication.MAX_POSITION_EXCEEDED)
         {

@@ -14,13 +14,15 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpLock;
 
 import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.system.ClusterSetup;
 
 /** The Aeron Cluster options that the benchmark sets, with the reason for each. */
-final class ClusterOptions
+record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driver)
 {
     private static final int CONSENSUS_PORT = 1;
     private static final int LOG_PORT = 2;
@@ -40,22 +42,10 @@ final class ClusterOptions
     /** Syncs the data of each write but not the file's metadata, as Synod does. */
     private static final int FORCE_EACH_WRITE = 1;
 
-    private final ClusterSetup setup;
-    private final int memberId;
-    private final MediaDriver.Context driver;
-
     ClusterOptions(final ClusterSetup setup, final int memberId)
     {
-        this.setup = setup;
-        this.memberId = memberId;
-        driver = OneThreadDriver.context(setup, memberId)
-            // The leader's archive reads the log as a spy, and must count as a subscriber.
-            .spiesSimulateConnection(true);
-    }
-
-    static String endpoint(final ClusterSetup setup, final int processId, final int offset)
-    {
-        return "127.0.0.1:" + (setup.port(processId) + offset);
+        // The leader's archive reads the log as a spy, and must count as a subscriber.
+        this(setup, memberId, OneThreadDriver.context(setup, memberId).spiesSimulateConnection(true));
     }
 
     static String channel(final ClusterSetup setup)
@@ -71,27 +61,17 @@ final class ClusterOptions
     static String ingressEndpoints(final ClusterSetup setup)
     {
         return IntStream.range(0, setup.members())
-            .mapToObj(id -> id + "=" + endpoint(setup, id, 0))
+            .mapToObj(id -> id + "=" + setup.address(id, 0))
             .collect(Collectors.joining(","));
     }
 
     private String clusterMembers()
     {
         return IntStream.range(0, setup.members())
-            .mapToObj(id -> id + "," + endpoint(setup, id, 0) + "," + endpoint(setup, id, CONSENSUS_PORT) + "," +
-                endpoint(setup, id, LOG_PORT) + "," + endpoint(setup, id, CATCH_UP_PORT) + "," +
-                endpoint(setup, id, ARCHIVE_PORT))
+            .mapToObj(id -> id + "," + setup.address(id, 0) + "," + setup.address(id, CONSENSUS_PORT) + "," +
+                setup.address(id, LOG_PORT) + "," + setup.address(id, CATCH_UP_PORT) + "," +
+                setup.address(id, ARCHIVE_PORT))
             .collect(Collectors.joining("|"));
-    }
-
-    boolean isForced()
-    {
-        return setup.isForced();
-    }
-
-    MediaDriver.Context driver()
-    {
-        return driver;
     }
 
     Archive.Context archive()
@@ -101,7 +81,7 @@ final class ClusterOptions
             .archiveDir(new File(setup.directoryOf(memberId).toFile(), "archive"))
             // The driver's directory is deleted at each start, so a killed member can restart at once.
             .markFileDir(new File(driver.aeronDirectoryName()))
-            .controlChannel("aeron:udp?endpoint=" + endpoint(setup, memberId, ARCHIVE_PORT))
+            .controlChannel("aeron:udp?endpoint=" + setup.address(memberId, ARCHIVE_PORT))
             .localControlChannel(LOCAL_CONTROL_CHANNEL)
             .replicationChannel(REPLICATION_CHANNEL)
             .archiveClientContext(new AeronArchive.Context().controlResponseChannel(REPLICATION_CHANNEL))
@@ -166,7 +146,12 @@ final class ClusterOptions
             .archiveContext(archiveClient())
             .clusteredService(service)
             .errorHandler(printing("service"))
-            .idleStrategySupplier(() -> new ServiceIdle(service));
+            .idleStrategySupplier(() -> new ServiceIdle(service, backoff()));
+    }
+
+    static IdleStrategy backoff()
+    {
+        return new BackoffIdleStrategy(10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(100));
     }
 
     Aeron.Context client()

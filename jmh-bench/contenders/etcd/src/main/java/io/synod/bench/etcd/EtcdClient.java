@@ -12,13 +12,14 @@ import io.etcd.jetcd.KV;
 import org.agrona.DirectBuffer;
 
 import io.synod.bench.system.AsyncClient;
+import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 
 /** Puts one key repeatedly, or the watched keys in turn, without waiting for responses. */
 final class EtcdClient extends AsyncClient
 {
-    /** An option of the setup: the number of keys, each with a watcher. With 0, there is one key and no watcher. */
+    /** The key of an option: the number of keys, each with a watcher. With 0, there is one key and no watcher. */
     private static final String WATCHERS = "bench.watchers";
     private static final int LIMIT = 1 << 14;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -28,32 +29,23 @@ final class EtcdClient extends AsyncClient
     private final KV store;
     private final boolean isReading;
     /** Null without watchers. */
-    private WatchedKeys watched;
+    private final WatchedKeys watched;
 
-    private EtcdClient(final io.etcd.jetcd.Client client, final boolean isReading)
+    EtcdClient(final ClusterSetup setup) throws Exception
     {
         super(LIMIT);
-        this.isReading = isReading;
-        this.client = client;
-        store = client.getKVClient();
-    }
-
-    static EtcdClient connect(final ClusterSetup setup) throws Exception
-    {
         final int leaderId = awaitLeader(setup);
         // List the leader first: the client uses the first server that responds, and a follower would add a hop.
         final String servers = IntStream.range(0, setup.members())
             .map(i -> (leaderId + i) % setup.members())
-            .mapToObj(id -> "127.0.0.1:" + setup.port(id))
+            .mapToObj(id -> setup.address(id, 0))
             .collect(Collectors.joining(","));
-        final EtcdClient connected = new EtcdClient(io.etcd.jetcd.Client.builder()
-            .target("ip:///" + servers)
-            .loadBalancerPolicy("pick_first")
-            .build(), Boolean.parseBoolean(setup.options().get(Contender.READS)));
-        connected.store.put(KEY, KEY).get(1, TimeUnit.MINUTES);
+        client = io.etcd.jetcd.Client.builder().target("ip:///" + servers).loadBalancerPolicy("pick_first").build();
+        store = client.getKVClient();
+        isReading = Boolean.parseBoolean(setup.options().get(Contender.READS));
+        store.put(KEY, KEY).get(1, TimeUnit.MINUTES);
         final int watchers = Integer.parseInt(setup.options().getOrDefault(WATCHERS, "0"));
-        connected.watched = watchers == 0 ? null : WatchedKeys.open(connected.client, watchers);
-        return connected;
+        watched = watchers == 0 ? null : new WatchedKeys(client, watchers);
     }
 
     private static int awaitLeader(final ClusterSetup setup) throws TimeoutException
@@ -84,9 +76,7 @@ final class EtcdClient extends AsyncClient
             follow(number, store.get(KEY));
             return true;
         }
-        final byte[] value = new byte[length];
-        command.getBytes(0, value);
-        final ByteSequence bytes = ByteSequence.from(value);
+        final ByteSequence bytes = ByteSequence.from(Client.copyOf(command, length));
         follow(number, watched == null ? store.put(KEY, bytes) : watched.put(bytes));
         return true;
     }

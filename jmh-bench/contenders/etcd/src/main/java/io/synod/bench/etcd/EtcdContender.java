@@ -15,10 +15,10 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** etcd: a server as a child of each member process, and the Java client. */
+/** Runs an etcd server as a child of each member process, and connects with etcd's Java client. */
 public class EtcdContender implements Contender
 {
-    /** An option of the setup: the path of the server. */
+    /** The key of the option that gives the path of the etcd executable. */
     private static final String PROGRAM = "etcd.program";
     private static final String USUAL_PROGRAM = "etcd";
     private static final int PEER_PORT = 1;
@@ -52,7 +52,7 @@ public class EtcdContender implements Contender
 
     static String url(final ClusterSetup setup, final int memberId, final int offset)
     {
-        return "http://127.0.0.1:" + (setup.port(memberId) + offset);
+        return "http://" + setup.address(memberId, offset);
     }
 
     @Override
@@ -80,6 +80,6 @@ public class EtcdContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
-        return EtcdClient.connect(setup);
+        return new EtcdClient(setup);
     }
 }

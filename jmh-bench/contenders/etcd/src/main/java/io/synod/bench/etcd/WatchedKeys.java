@@ -21,28 +21,22 @@ final class WatchedKeys
     private final AtomicReferenceArray<CompletableFuture<Void>> awaited;
     private int next;
 
-    private WatchedKeys(final KV store, final int count)
+    /** Starts a watch on each key, and waits until all are established. */
+    WatchedKeys(final Client client, final int count) throws InterruptedException, TimeoutException
     {
-        this.store = store;
+        store = client.getKVClient();
         awaited = new AtomicReferenceArray<>(count);
-    }
-
-    /** Returns when all watches are established. */
-    static WatchedKeys open(final Client client, final int count) throws InterruptedException, TimeoutException
-    {
-        final WatchedKeys keys = new WatchedKeys(client.getKVClient(), count);
         final CountDownLatch begun = new CountDownLatch(count);
         final WatchOption option = WatchOption.builder().withCreateNotify(true).build();
         for (int i = 0; i < count; i++)
         {
             final int key = i;
-            client.getWatchClient().watch(key(key), option, event -> keys.onEvent(key, event, begun));
+            client.getWatchClient().watch(key(key), option, event -> onEvent(key, event, begun));
         }
         if (!begun.await(1, TimeUnit.MINUTES))
         {
             throw new TimeoutException(begun.getCount() + " of " + count + " watchers have not begun after a minute");
         }
-        return keys;
     }
 
     private static ByteSequence key(final int number)

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.jraft;
 
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import com.alipay.sofa.jraft.error.RemotingException;
-import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.util.Endpoint;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import io.synod.bench.system.AsyncClient;
+import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
 /** Batches consecutive commands into one asynchronous request, with the limits of JRaft's key-value client. */
@@ -30,19 +29,13 @@ final class BatchingClient extends AsyncClient
     private int used;
     private boolean hasMore;
 
-    private BatchingClient(final LeaderFinder finder, final int batch)
+    BatchingClient(final ClusterSetup setup) throws TimeoutException
     {
         super(LIMIT);
-        this.finder = finder;
-        this.batch = batch;
-    }
-
-    static BatchingClient connect(final ClusterSetup setup) throws TimeoutException
-    {
+        batch = batch(setup);
         Frame.register();
-        final LeaderFinder finder = new LeaderFinder(setup);
+        finder = new LeaderFinder(setup);
         finder.awaitLeader();
-        return new BatchingClient(finder, batch(setup));
     }
 
     static int batch(final ClusterSetup setup)
@@ -74,28 +67,52 @@ final class BatchingClient extends AsyncClient
 
     private void send()
     {
-        final byte[] bytes = new byte[used];
-        commands.getBytes(0, bytes);
+        final Frame request = new Frame(Client.copyOf(commands, used));
         final Endpoint leader = finder.leader();
-        final Answer answer = new Answer(first, count, leader);
+        final long from = first;
+        final int sent = count;
         used = 0;
         count = 0;
         if (leader == null)
         {
-            answer.tellLost();
+            onLost(sent);
             return;
         }
         try
         {
-            finder.client().invokeAsync(leader, new Frame(bytes), answer, TIMEOUT_MS);
+            finder.client().invokeAsync(
+                leader, request, (response, error) -> onResponse(response, from, sent, leader), TIMEOUT_MS);
         }
         catch (final RemotingException ex)
         {
-            answer.complete(null, ex);
+            onResponse(null, from, sent, leader);
         }
         catch (final InterruptedException ex)
         {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Handles the response to a request with {@code sent} commands, on one of Bolt's threads. */
+    private void onResponse(final Object response, final long from, final int sent, final Endpoint leader)
+    {
+        if (response instanceof Frame frame && frame.isDecided())
+        {
+            for (int i = 0; i < sent; i++)
+            {
+                acked(from + i);
+            }
+            return;
+        }
+        finder.onLost(leader);
+        onLost(sent);
+    }
+
+    private void onLost(final int sent)
+    {
+        for (int i = 0; i < sent; i++)
+        {
+            lost();
         }
     }
 
@@ -115,49 +132,5 @@ final class BatchingClient extends AsyncClient
     public void close()
     {
         finder.close();
-    }
-
-    /** Receives the response to one request, on one of Bolt's threads. */
-    private final class Answer implements InvokeCallback
-    {
-        private final long from;
-        private final int commandCount;
-        private final Endpoint leader;
-
-        private Answer(final long from, final int commandCount, final Endpoint leader)
-        {
-            this.from = from;
-            this.commandCount = commandCount;
-            this.leader = leader;
-        }
-
-        @Override
-        public void complete(final Object answer, final Throwable error)
-        {
-            if (answer instanceof Frame frame && frame.isDecided())
-            {
-                for (int i = 0; i < commandCount; i++)
-                {
-                    acked(from + i);
-                }
-                return;
-            }
-            finder.onLost(leader);
-            tellLost();
-        }
-
-        private void tellLost()
-        {
-            for (int i = 0; i < commandCount; i++)
-            {
-                lost();
-            }
-        }
-
-        @Override
-        public Executor executor()
-        {
-            return null;
-        }
     }
 }

@@ -10,17 +10,13 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 
-/** Appends a client's commands to the log, and responds when the state machine applies them. */
-final class CommandsProcessor implements RpcProcessor<Frame>
+/**
+ * Appends a client's commands to the log, and responds when the state machine applies them.
+ *
+ * @param node a supplier, because the processor must be registered before the node starts.
+ */
+record CommandsProcessor(Supplier<Node> node) implements RpcProcessor<Frame>
 {
-    private final Supplier<Node> node;
-
-    /** The processor must be registered before the node starts, so it gets the node from a supplier. */
-    CommandsProcessor(final Supplier<Node> node)
-    {
-        this.node = node;
-    }
-
     @Override
     public void handleRequest(final RpcContext context, final Frame commands)
     {

@@ -9,26 +9,14 @@ import com.alipay.remoting.rpc.ResponseCommand;
 import com.alipay.remoting.rpc.protocol.RpcRequestCommand;
 import com.alipay.remoting.rpc.protocol.RpcResponseCommand;
 
-/** The bytes of a request, which are consecutive commands, or of its response. */
-final class Frame
+/** The bytes of a request, which are consecutive commands, or of its response. They must not be changed. */
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+record Frame(byte[] bytes)
 {
     /** The commands are committed. */
     static final Frame DECIDED = new Frame(new byte[] {1});
     /** The member is not the leader, so the outcome of the commands is unknown. */
     static final Frame UNKNOWN = new Frame(new byte[] {0});
-
-    private final byte[] bytes;
-
-    /** The bytes are not copied, and must not be changed. */
-    Frame(final byte[] bytes)
-    {
-        this.bytes = bytes;
-    }
-
-    byte[] bytes()
-    {
-        return bytes;
-    }
 
     boolean isDecided()
     {

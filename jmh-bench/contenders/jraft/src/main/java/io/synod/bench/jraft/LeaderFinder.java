@@ -29,12 +29,12 @@ final class LeaderFinder implements AutoCloseable
 
     LeaderFinder(final ClusterSetup setup)
     {
-        RouteTable.getInstance().updateConfiguration(JRaftMember.GROUP, JRaftMember.group(setup));
+        RouteTable.getInstance().updateConfiguration(JRaftContender.GROUP, JRaftContender.group(setup));
         members.init(new CliOptions());
         thread.execute(this::find);
     }
 
-    /** The client that holds the open connections. */
+    /** The RPC client, which has the open connections to the members. */
     RpcClient client()
     {
         return members.getRpcClient();
@@ -46,7 +46,7 @@ final class LeaderFinder implements AutoCloseable
         return leader;
     }
 
-    Endpoint awaitLeader() throws TimeoutException
+    void awaitLeader() throws TimeoutException
     {
         final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
         while (leader == null)
@@ -57,7 +57,6 @@ final class LeaderFinder implements AutoCloseable
             }
             LockSupport.parkNanos(ASK_AGAIN_NS);
         }
-        return leader;
     }
 
     /** Reports a lost leader. Many requests may do so at once; the first starts a new search. */
@@ -81,7 +80,6 @@ final class LeaderFinder implements AutoCloseable
             catch (final TimeoutException ex)
             {
                 // No member has responded, so ask again.
-                leader = null;
             }
             catch (final InterruptedException ex)
             {
@@ -97,11 +95,11 @@ final class LeaderFinder implements AutoCloseable
     private Endpoint reachable() throws InterruptedException, TimeoutException
     {
         final RouteTable table = RouteTable.getInstance();
-        if (!table.refreshLeader(members, JRaftMember.GROUP, ASK_MS).isOk())
+        if (!table.refreshLeader(members, JRaftContender.GROUP, ASK_MS).isOk())
         {
             return null;
         }
-        final PeerId peer = table.selectLeader(JRaftMember.GROUP);
+        final PeerId peer = table.selectLeader(JRaftContender.GROUP);
         // Followers keep naming a dead leader until their election timeout.
         return peer != null && members.getRpcClient().checkConnection(peer.getEndpoint(), true) ?
             peer.getEndpoint() : null;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * SOFA-JRaft: a log entry holds the commands of one request, and many requests are in flight.
+ * SOFA-JRaft: a log entry contains the commands of one request, and many requests are in flight.
  *
  * <p>May import {@code system}.
  */

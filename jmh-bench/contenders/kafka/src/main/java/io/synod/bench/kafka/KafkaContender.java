@@ -76,7 +76,7 @@ public final class KafkaContender implements Contender
         }
         final KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
         server.startup();
-        // Every broker leads some partitions, so member 0 stands in for the leader.
+        // Every broker leads some partitions, so member 0 is reported as the leader.
         return Member.of(() -> memberId == 0, server::shutdown);
     }
 
@@ -87,9 +87,9 @@ public final class KafkaContender implements Contender
             "process.roles", "broker,controller",
             "node.id", Integer.toString(memberId),
             "controller.quorum.voters", IntStream.range(0, setup.members())
-                .mapToObj(id -> id + "@" + address(setup, id, CONTROLLER_PORT)).collect(Collectors.joining(",")),
-            "listeners", "PLAINTEXT://" + address(setup, memberId, 0) +
-                ",CONTROLLER://" + address(setup, memberId, CONTROLLER_PORT),
+                .mapToObj(id -> id + "@" + setup.address(id, CONTROLLER_PORT)).collect(Collectors.joining(",")),
+            "listeners", "PLAINTEXT://" + setup.address(memberId, 0) +
+                ",CONTROLLER://" + setup.address(memberId, CONTROLLER_PORT),
             "controller.listener.names", "CONTROLLER",
             "log.dirs", setup.directoryOf(memberId).resolve("kafka").toString(),
             "min.insync.replicas", Integer.toString(majority(setup)),
@@ -103,11 +103,6 @@ public final class KafkaContender implements Contender
             options.put("log.flush.interval.messages", "1");
         }
         return options;
-    }
-
-    static String address(final ClusterSetup setup, final int memberId, final int offset)
-    {
-        return "127.0.0.1:" + (setup.port(memberId) + offset);
     }
 
     @Override

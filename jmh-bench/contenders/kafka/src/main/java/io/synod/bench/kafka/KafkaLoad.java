@@ -19,6 +19,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.TopicLoad;
+import io.synod.support.Daemon;
 
 /** Kafka's Java producer, and its consumer on a dedicated thread. */
 final class KafkaLoad extends TopicLoad
@@ -39,7 +40,7 @@ final class KafkaLoad extends TopicLoad
 
     KafkaLoad(final ClusterSetup setup) throws Exception
     {
-        servers = IntStream.range(0, setup.members()).mapToObj(id -> KafkaContender.address(setup, id, 0))
+        servers = IntStream.range(0, setup.members()).mapToObj(id -> setup.address(id, 0))
             .collect(Collectors.joining(","));
         try (Admin admin = Admin.create(Map.<String, Object>of(SERVERS, servers)))
         {
@@ -51,9 +52,7 @@ final class KafkaLoad extends TopicLoad
         immediate = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers, "linger.ms", "0"),
             new ByteArraySerializer(), new ByteArraySerializer());
         producer = batching;
-        final Thread thread = new Thread(this::consume, "bench-consumer");
-        thread.setDaemon(true);
-        thread.start();
+        Daemon.start("bench-consumer", this::consume);
     }
 
     private void consume()

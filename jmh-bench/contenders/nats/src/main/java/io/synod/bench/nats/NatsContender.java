@@ -13,10 +13,10 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** NATS JetStream: a server as a child of each member process, and the Java client. */
+/** Runs a NATS JetStream server as a child of each member process, and connects with the NATS Java client. */
 public final class NatsContender implements Contender
 {
-    /** An option of the setup: the path of the server. */
+    /** The key of the option that gives the path of the nats-server executable. */
     private static final String PROGRAM = "nats.program";
     private static final String DEBIAN_PROGRAM = "/usr/sbin/nats-server";
     private static final int ROUTE_PORT = 1;
@@ -52,7 +52,7 @@ public final class NatsContender implements Contender
         }
         final Path directory = Files.createDirectories(setup.directoryOf(memberId));
         final Path config = Files.writeString(directory.resolve("nats.conf"), config(setup, memberId));
-        // Every server leads some streams, so member 0 stands in for the leader.
+        // Every server leads some streams, so member 0 is reported as the leader.
         return Member.ofProgram(
             List.of(program, "-c", config.toString()), directory.resolve("nats.log"), () -> memberId == 0);
     }
@@ -60,17 +60,12 @@ public final class NatsContender implements Contender
     private static String config(final ClusterSetup setup, final int memberId)
     {
         final String routes = IntStream.range(0, setup.members()).filter(id -> id != memberId)
-            .mapToObj(id -> "\"nats://" + address(setup, id, ROUTE_PORT) + "\"").collect(Collectors.joining(", "));
-        return "server_name: member" + memberId + "\nlisten: \"" + address(setup, memberId, 0) + "\"\n" +
+            .mapToObj(id -> "\"nats://" + setup.address(id, ROUTE_PORT) + "\"").collect(Collectors.joining(", "));
+        return "server_name: member" + memberId + "\nlisten: \"" + setup.address(memberId, 0) + "\"\n" +
             "jetstream { store_dir: \"" + setup.directoryOf(memberId).resolve("store") + "\"" +
             (setup.isForced() ? ", sync_interval: always" : "") + " }\n" +
-            "cluster { name: bench, listen: \"" + address(setup, memberId, ROUTE_PORT) + "\", routes: [" + routes +
+            "cluster { name: bench, listen: \"" + setup.address(memberId, ROUTE_PORT) + "\", routes: [" + routes +
             "] }\n";
-    }
-
-    static String address(final ClusterSetup setup, final int memberId, final int offset)
-    {
-        return "127.0.0.1:" + (setup.port(memberId) + offset);
     }
 
     @Override

@@ -24,13 +24,17 @@ import io.nats.client.api.StreamConfiguration;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.TopicLoad;
 
-/** JetStream has no partitions, so each is a replicated stream, and the client hashes the key. */
+/**
+ * Produces to JetStream and consumes from it. JetStream has no partitions, so each partition is a separate replicated
+ * stream, which the client selects by hashing the key.
+ */
 final class NatsLoad extends TopicLoad
 {
     private static final long ACK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * More records than a partition gets between two acknowledgements. At the limit, the consumer would wait forever.
+     * The limit on unacknowledged records. It must exceed what a partition gets between two acknowledgements, or the
+     * consumer would wait forever.
      */
     private static final long MAX_ACK_PENDING = 10_000_000;
     private static final long START_NS = TimeUnit.MINUTES.toNanos(1);
@@ -42,7 +46,7 @@ final class NatsLoad extends TopicLoad
 
     NatsLoad(final ClusterSetup setup) throws Exception
     {
-        connection = retry(() -> Nats.connect("nats://" + NatsContender.address(setup, 0, 0)));
+        connection = retry(() -> Nats.connect("nats://" + setup.address(0, 0)));
         streams = connection.jetStream();
         final Dispatcher dispatcher = connection.createDispatcher();
         Arrays.setAll(subjects, partition -> NAME + partition);

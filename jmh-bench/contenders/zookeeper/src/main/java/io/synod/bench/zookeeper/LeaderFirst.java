@@ -57,7 +57,7 @@ final class LeaderFirst implements HostProvider
         return servers.get(next);
     }
 
-    /** Uses the four-letter command {@code srvr}. */
+    /** Asks a server whether it is the leader, with the four-letter command {@code srvr}. */
     private static boolean isLeader(final InetSocketAddress server)
     {
         try (Socket socket = new Socket())

@@ -14,6 +14,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 import io.synod.bench.system.AsyncClient;
+import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
 /** Sets the data of one znode repeatedly, without waiting for responses. */
@@ -37,16 +38,11 @@ final class NodeClient extends AsyncClient
         }
     };
 
-    private NodeClient(final ZooKeeper zooKeeper)
+    NodeClient(final ClusterSetup setup) throws Exception
     {
         super(LIMIT);
-        this.zooKeeper = zooKeeper;
-    }
-
-    static NodeClient connect(final ClusterSetup setup) throws Exception
-    {
         final CountDownLatch connected = new CountDownLatch(1);
-        final ZooKeeper zooKeeper = new ZooKeeper("127.0.0.1:" + setup.port(0), SESSION_TIMEOUT_MS, event ->
+        zooKeeper = new ZooKeeper(setup.address(0, 0), SESSION_TIMEOUT_MS, event ->
         {
             if (event.getState() == KeeperState.SyncConnected)
             {
@@ -62,7 +58,6 @@ final class NodeClient extends AsyncClient
         {
             zooKeeper.create(PATH, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
         }
-        return new NodeClient(zooKeeper);
     }
 
     @Override
@@ -72,9 +67,7 @@ final class NodeClient extends AsyncClient
         {
             return false;
         }
-        final byte[] data = new byte[length];
-        command.getBytes(0, data);
-        zooKeeper.setData(PATH, data, ANY_VERSION, callback, number);
+        zooKeeper.setData(PATH, Client.copyOf(command, length), ANY_VERSION, callback, number);
         return true;
     }
 

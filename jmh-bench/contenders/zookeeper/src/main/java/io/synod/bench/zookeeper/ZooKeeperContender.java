@@ -42,12 +42,12 @@ public class ZooKeeperContender implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId) throws Exception
     {
-        return ZooKeeperMember.start(setup, memberId);
+        return new ZooKeeperMember(setup, memberId);
     }
 
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
-        return NodeClient.connect(setup);
+        return new NodeClient(setup);
     }
 }

@@ -13,6 +13,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
+import io.synod.support.Daemon;
 
 /** A ZooKeeper server, started in the same way as by its main class. */
 final class ZooKeeperMember extends QuorumPeerMain implements Member
@@ -26,20 +27,12 @@ final class ZooKeeperMember extends QuorumPeerMain implements Member
     /** The time that servers which start together have to find each other. It does not affect failover. */
     private static final int INIT_MS = 20_000;
 
-    private ZooKeeperMember()
-    {
-    }
-
-    static ZooKeeperMember start(final ClusterSetup setup, final int memberId) throws Exception
+    ZooKeeperMember(final ClusterSetup setup, final int memberId) throws Exception
     {
         System.setProperty("zookeeper.forceSync", forceSync(setup));
         final QuorumPeerConfig config = new QuorumPeerConfig();
         config.parseProperties(properties(setup, memberId));
-        final ZooKeeperMember member = new ZooKeeperMember();
-        final Thread thread = new Thread(() -> member.run(config), "zookeeper-" + memberId);
-        thread.setDaemon(true);
-        thread.start();
-        return member;
+        Daemon.start("zookeeper-" + memberId, () -> run(config));
     }
 
     private void run(final QuorumPeerConfig config)
