@@ -3,30 +3,31 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-/** Mistakes in what is vouched for when, and in the acceptor: {@code docs/internals/protocol.md} 1, 2 and 4. */
+/** Mistakes in when state is acknowledged, and in the acceptor: {@code docs/internals/protocol.md} 1, 2 and 4. */
 final class AcceptorMutants
 {
     static final List<Mutant> ALL = List.of(
-        // Nothing that vouches for state leaves before that state is durable.
-        Mutant.of("A promise leaves before it is durable", "2, I6; history 1", "role/DurabilityGate.java",
+        // No message may acknowledge state before that state is durable.
+        Mutant.of("A promise is sent before it is durable", "2, I6; history 1", "role/DurabilityGate.java",
             "if (to == memberId || !isPromiseDurable(promiseBallot))",
             "if (to == memberId)"),
-        Mutant.of("An accepted leaves before the entry is durable", "2, I6; history 38", "role/DurabilityGate.java",
+        Mutant.of("An accept is acknowledged before the entry is durable", "2, I6; history 38",
+        "role/DurabilityGate.java",
             "        deferredPosition = position;",
             "        deferredPosition = position; " +
                 "acceptedBallot = ballot; acceptedThrough = through; isAcceptedDue = true;"),
-        Mutant.of("One finished force releases all that waits for a later one", "2, I6; history 39",
+        Mutant.of("An fsync releases responses that wait for a later fsync", "2, I6; history 39",
             "role/DurabilityGate.java",
             "while (head < tail && positions[(int)head & mask] <= position)",
             "while (head < tail)"),
-        Mutant.of("A prepare leaves before the candidate's own promise is durable", "1, 3.1; history 7",
+        Mutant.of("A prepare is sent before the candidate's promise is durable", "1, 3.1; history 7",
             "replica/Candidate.java",
             "campaign.stage() == Campaign.Stage.PREPARING && log.gate.isPromiseDurable(campaign.ballot())",
             "campaign.stage() == Campaign.Stage.PREPARING"),
         Mutant.of("A promise is forgotten by a restart", "2, I2; history 1", "role/Acceptor.java",
             "        journal.replay(this);\n",
             "        journal.replay(this);\n        promisedBallot = chainBallot;\n"),
-        Mutant.of("A restarted member uses a ballot of its former life again", "1, I4; history 2",
+        Mutant.of("A restarted member reuses a ballot from before the restart", "1, I4; history 2",
             "replica/Candidate.java",
             "        noteBallot(log.acceptor.promisedBallot());\n        noteBallot(links.greatestBallot());\n",
             "        noteBallot(log.acceptor.chainBallot());\n"),
@@ -35,7 +36,7 @@ final class AcceptorMutants
         Mutant.of("An accept does not raise the promise", "4.2; history 4", "role/Acceptor.java",
             "promisedBallot = Math.max(promisedBallot, ballot);\n        if (ballot == chainBallot)",
             "if (ballot == chainBallot)"),
-        Mutant.of("An accept below the promise is taken", "4.2, I3; history 6", "replica/PeerInputs.java",
+        Mutant.of("An accept below the promised ballot is stored", "4.2, I3; history 6", "replica/PeerInputs.java",
             "        if (!ignoresProposer(from, ballot) && !follower.nacks(from, ballot))\n        {\n" +
                 "            memberRole.onHigherBallot(ballot);\n            follower.onAccept(",
             "        if (!ignoresProposer(from, ballot))\n        {\n" +
@@ -71,14 +72,14 @@ final class AcceptorMutants
             "role/Acceptor.java",
             "            extendChain(slot);\n",
             "            extendChain(slot);\n            chainFrom = Math.min(chainFrom, streamFrom);\n"),
-        Mutant.of("A stream that goes on further up leaves the chain's first slot where it was", "2; history 14",
+        Mutant.of("A stream that skips slots does not advance the chain's first slot", "2; history 14",
             "role/Acceptor.java",
             "            chainFrom = slot;\n",
             ""),
-        Mutant.of("A fill keeps an older value that is here", "4.6; history 40", "role/Acceptor.java",
+        Mutant.of("A fill does not replace an older local value", "4.6; history 40", "role/Acceptor.java",
             "if (hasValue(entry) && scratch.ballot() >= entry.ballot())",
             "if (journal.read(entry.slot(), scratch))"),
-        Mutant.of("A value is accepted again by a member that does not hold it", "4.1; history 17",
+        Mutant.of("A value is accepted again by a member that does not have it", "4.1; history 17",
             "replica/Follower.java",
             "else if (fit == Acceptor.Fit.GAP || !acceptor.hasValue(entry))",
             "else if (fit == Acceptor.Fit.GAP)")

@@ -15,29 +15,29 @@ final class CampaignMutants
         Mutant.of("A promise counts though one of its parts is missing", "3.2; history 11", "role/Campaign.java",
             "part.fromSlot() <= wantedFrom[from] && part.slotLimit() >= wantedFrom[from];",
             "part.slotLimit() >= wantedFrom[from];"),
-        Mutant.of("A promise counts with its first part", "3.2; history 11", "role/Campaign.java",
+        Mutant.of("A promise is counted as soon as its first part arrives", "3.2; history 11", "role/Campaign.java",
             "        if (part.isLast())\n",
             "        if (part.slotLimit() > Slot.NONE)\n"),
-        Mutant.of("A promise leaves out what lies below its chain", "3.2; history 11", "role/PromiseStream.java",
+        Mutant.of("A promise omits the entries below its chain", "3.2; history 11", "role/PromiseStream.java",
             "final long first = Math.max(nextSlot, journal.firstSlotKept());",
             "final long first = Math.max(nextSlot, acceptor.chainFrom());"),
 
         // Damaged entries.
-        Mutant.of("A slot that nobody can give any more is void without a sound quorum", "3.3; history 35",
+        Mutant.of("An unreadable slot is voided without a quorum of intact members", "3.3; history 35",
             "role/Campaign.java",
             "if (recovered.isInDoubt(slot) &&",
             "if (slot < 0 &&"),
         Mutant.of("A damaged slot is not reported", "3.3; history 35", "role/PromiseStream.java",
             "else if (journal.isFaulty(slot))",
             "else if (slot < 0)"),
-        Mutant.of("A learner passes damaged slots", "4.6; history 35", "role/Learner.java",
+        Mutant.of("A learner skips damaged slots", "4.6; history 35", "role/Learner.java",
             "                break;\n",
             "                decidedThrough = next;\n"),
 
-        Mutant.of("A damaged slot is vouched for again after a restart", "9; history 35", "role/Acceptor.java",
+        Mutant.of("A damaged slot is acknowledged again after a restart", "9; history 35", "role/Acceptor.java",
             "        damage.findFrom(chainFrom, chainFrom, acceptedThrough);\n",
             ""),
-        Mutant.of("What lies behind a damaged slot is vouched for when more comes", "9; history 35",
+        Mutant.of("Slots after a damaged one are acknowledged when more arrive", "9; history 35",
             "replica/LocalLog.java",
             "gate.deferAccepted(position, ballot, acceptor.acknowledgedThrough());",
             "gate.deferAccepted(position, ballot, acceptor.acceptedThrough());"),
@@ -51,10 +51,10 @@ final class CampaignMutants
         Mutant.of("A phase-2 quorum is one too small", "1, I8; history 10", "quorum/AckTable.java",
             "final int needed = group.quorum().phase2();",
             "final int needed = Math.max(1, group.quorum().phase2() - 1);"),
-        Mutant.of("The two quorums need not meet", "1, I8; history 10", "quorum/Quorum.java",
+        Mutant.of("The two quorums need not intersect", "1, I8; history 10", "quorum/Quorum.java",
             "        if (phase1 + phase2 <= memberCount)\n",
             "        phase1 = Math.max(1, memberCount - phase2);\n        if (phase1 > memberCount)\n"),
-        Mutant.of("Phase 2 counts with the size of phase 1", "1, I8", "quorum/AckTable.java",
+        Mutant.of("Phase 2 uses the quorum size of phase 1", "1, I8", "quorum/AckTable.java",
             "final int needed = group.quorum().phase2();",
             "final int needed = group.quorum().phase1();"),
         Mutant.of("A learner's vote counts", "1, I7; history 18", "quorum/AckTable.java",
@@ -63,7 +63,7 @@ final class CampaignMutants
             .and("if (group.isVoter(memberId) && acceptedThrough", "if (acceptedThrough"),
 
         // The recovery end and the values.
-        Mutant.of("What lies above the recovery end is recovered too", "3.3 NoVoid; history 19", "role/Campaign.java",
+        Mutant.of("Slots above the recovery end are recovered too", "3.3 NoVoid; history 19", "role/Campaign.java",
             "return Math.max(sourceThrough, decidedThrough);",
             "long top = Math.max(sourceThrough, decidedThrough); " +
                 "while (recovered.isReported(top + 1)) { top++; } return top;"),
@@ -88,13 +88,13 @@ final class CampaignMutants
             "            if (!log.acceptor.hasValue(value))\n",
             "            journal.read(value.slot(), value);\n" +
                 "            if (!log.acceptor.hasValue(value))\n"),
-        Mutant.of("A campaign starts behind what is accepted, not behind what is decided", "3.1 Stuck; history 19",
+        Mutant.of("A campaign starts after the accepted slots, not the decided ones", "3.1 Stuck; history 19",
             "replica/Candidate.java",
             "        final long fromSlot = log.decidedThrough() + 1;\n",
             "        final long fromSlot = " +
             "Math.max(log.acceptor.acceptedThrough(), log.decidedThrough()) + 1;\n"),
         Mutant.of(
-            "A body is taken from a member that holds another value", "3.4; history 35", "replica/Candidate.java",
+            "A body is taken from a member that has another value", "3.4; history 35", "replica/Candidate.java",
             "if (entry.originBallot() != value.originBallot() || entry.checksum() != value.checksum())",
             "if (entry.slot() != value.slot())")
             .and("role/RecoveredSlots.java",
@@ -109,11 +109,11 @@ final class CampaignMutants
                 "Stage.RECOVERING;\n"),
 
         // The end of a ballot.
-        Mutant.of("A candidate goes on after its own acceptor has promised more", "4.7; history 8",
+        Mutant.of("A candidate continues after promising a higher ballot", "4.7; history 8",
             "replica/MemberRole.java",
             "else if (role == Role.CANDIDATE && ballot > candidate.ballot())",
             "else if (role == Role.CANDIDATE && ballot < candidate.ballot())"),
-        Mutant.of("A leader goes on after its own acceptor has promised more", "4.7; history 8",
+        Mutant.of("A leader continues after promising a higher ballot", "4.7; history 8",
             "replica/MemberRole.java",
             "if (role == Role.LEADER && ballot > leader.ballot())",
             "if (role == Role.LEADER && ballot < leader.ballot())"),

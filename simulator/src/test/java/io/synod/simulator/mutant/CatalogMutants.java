@@ -24,14 +24,14 @@ final class CatalogMutants
     private static final String START = "catalog/CatalogStart.java";
 
     static final List<Mutant> ALL = List.of(
-        Mutant.of("A node that has lost a directory founds the log again", "C1", KEEPER,
+        Mutant.of("A node that has lost a directory creates the log again", "C1", KEEPER,
             "            replicas.join(entry);\n",
             "            if (isMember && local == null) replicas.found(entry, entry.actual().voters());\n" +
             "            else replicas.join(entry);\n"),
         Mutant.of("A node acts on the old states of a replayed catalog", "C1", AGENT,
             "        if (!isRevisionKnown || revision < leastRevision)\n",
             "        if (!isRevisionKnown)\n"),
-        Mutant.of("The first voter founds the catalog alone", "C1", START,
+        Mutant.of("The first voter creates the catalog alone", "C1", START,
             "            replicas.found(entry, nodes.voters());\n",
             "            replicas.found(entry, MemberSet.of(nodeId));\n"),
         Mutant.of("A client uses a log that is still being created", "C1", "catalog/CatalogClient.java",
@@ -70,7 +70,7 @@ final class CatalogMutants
         Mutant.of("A voter leaves before its successor votes", "C4", MOVER,
             "isComplete ? actual.voters() & ~wanted.voters()",
             "wanted.voters() != 0 ? actual.voters() & ~wanted.voters()"),
-        Mutant.of("A repeated creation finds its own log in the way", "C5", CATALOG,
+        Mutant.of("A repeated creation fails because of the log that it created", "C5", CATALOG,
             "existing.token() == create.token() ? Status.OK : Status.EXISTS",
             "Status.EXISTS"),
         Mutant.of("A damaged replica is set aside although it may be the best copy", "C6", REPAIRER,
@@ -88,7 +88,7 @@ final class CatalogMutants
         Mutant.of("A continued log begins with an epoch that old replicas have", "C8", RECOVERER,
             "continueAlone(entry, order.firstEpoch())",
             "continueAlone(entry, entry.actual().epoch())").shownBy(22),
-        Mutant.of("An order does not tell old replicas from new ones", "V2", RECOVERY,
+        Mutant.of("An order does not distinguish old replicas from new ones", "V2", RECOVERY,
             "highest + 2",
             "highest").shownBy(22),
         Mutant.of("Old replicas are retired as soon as a recovery is ordered", "C9", RECOVERER,
@@ -124,7 +124,7 @@ final class CatalogMutants
             "known.epoch == epoch && ",
             "")
             .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0"),
-        Mutant.of("A node that has lost the catalog takes it for unformed", "C2", AGENT,
+        Mutant.of("A node that has lost the catalog assumes it was never formed", "C2", AGENT,
             "isUnformed && isFounding(own)",
             "isFounding(own)").shownBy(1_798_370_699_000_037L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,

@@ -32,7 +32,7 @@ final class ExpiryMutants
             "Math.max(replica.snapshots().unneededThrough(throughSlot), lastSlotBefore(held, throughSlot));",
             "throughSlot;"),
         Mutant.of(
-        "Commands expire behind a snapshot that was not read back", "I10", "retention/TruncationSnapshot.java",
+        "Commands expire up to a snapshot that was not verified", "I10", "retention/TruncationSnapshot.java",
             " && snapshots.get(0).equals(verified))\n        {\n            return verified.head().slot();",
             ")\n        {\n            return snapshots.get(0).head().slot();"),
         Mutant.of("The cap yields to the other options", "E2", "retention/Truncation.java",

@@ -9,16 +9,16 @@ import java.util.List;
 final class FullDiskMutants
 {
     static final List<Mutant> ALL = List.of(
-        Mutant.of("The log is truncated behind a snapshot that was not read back", "I10", "retention/FullDisk.java",
+        Mutant.of("The log is truncated up to an unverified snapshot", "I10", "retention/FullDisk.java",
             "if (!newest.equals(checked))",
             "if (newest == null)"),
-        Mutant.of("A log with room is truncated behind the newest snapshot", "I10", "retention/FullDisk.java",
+        Mutant.of("A log with free space is truncated up to the newest snapshot", "I10", "retention/FullDisk.java",
             "if (!log.isOutOfRoom() || isChecking",
             "if (isChecking"),
         Mutant.of("A full log waits until a snapshot is due", "11 V2", "retention/FullDisk.java",
             "return taker.startInPlaceOfOlder(soundSlot) ? 1 : 0;",
             "return 0;"),
-        Mutant.of("New files take the room that the next snapshot needs", "11 V2", "retention/RetentionManager.java",
+        Mutant.of("New files take the space that the next snapshot needs", "11 V2", "retention/RetentionManager.java",
             "            log.leave(needed);\n",
             "")
             .and("snapshot/SnapshotReserve.java",
@@ -27,7 +27,7 @@ final class FullDiskMutants
 
     /** Shows only after many elections. */
     static final Mutant GREEDY_PROMISES =
-        Mutant.of("Promises use up the room for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
+        Mutant.of("Promises use up the space for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
             "return makeRoom(recordLength, reserveLength / SNAPSHOT_PART);",
             "return makeRoom(recordLength, 0);")
             .and("replica/DecidedMarks.java",

@@ -12,20 +12,20 @@ import java.util.List;
 final class MembershipMutants
 {
     static final List<Mutant> ALL = List.of(
-        Mutant.of("Entries are proposed behind a membership that is not decided", "11 NoStop", "replica/Leader.java",
+        Mutant.of("Entries are proposed after an undecided membership", "11 NoStop", "replica/Leader.java",
             "return proposer.membershipSlot() > log.decidedThrough();",
             "return proposer.membershipSlot() < 0;"),
-        Mutant.of("A candidate goes on behind a membership that it finds", "11 FoundIsDecided", "role/Campaign.java",
+        Mutant.of("A candidate recovers past a membership that it finds", "11 FoundIsDecided", "role/Campaign.java",
             "        certainThrough = recovered.firstMembership(recoveryEnd - 1);\n",
             ""),
-        Mutant.of("Quorums of two memberships need not meet", "11 Meet; I8", "replica/MembershipRules.java",
+        Mutant.of("Quorums of two memberships need not intersect", "11 Meet; I8", "replica/MembershipRules.java",
             "if (!group.membership().meets(next))",
             "if (next.epoch() < 0)"),
         Mutant.of("A removed member stops before the others know", "11 Farewell", "replica/RemovalShutdown.java",
             "        return step.nowNs() - knownSinceNs >= delayNs;\n",
             "        return true;\n")
             .and("if (!isRemoved() || !isKnown())", "if (!isRemoved())"),
-        Mutant.of("A snapshot does not say who the members are", "11, 10", "role/Learner.java",
+        Mutant.of("A snapshot omits the membership", "11, 10", "role/Learner.java",
             "        group.load(state.membership(), state.slot());\n",
             ""),
         Mutant.of("The votes of learners count after a change", "11, I7", "quorum/AckTable.java",

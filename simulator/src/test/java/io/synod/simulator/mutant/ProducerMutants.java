@@ -59,7 +59,7 @@ final class ProducerMutants
         Mutant.of("An atomic append is sent as single commands", "I23", "client/RequestWindow.java",
             "        groups.put(firstId, count);\n",
             ""),
-        Mutant.of("An atomic append that is sent again is taken for a new one", "I12", LEADER,
+        Mutant.of("A resent atomic append is treated as a new one", "I12", LEADER,
             "        if (first != 0)\n",
             "        if (first < 0)\n"));
 

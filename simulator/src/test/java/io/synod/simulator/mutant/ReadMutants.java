@@ -17,10 +17,10 @@ final class ReadMutants
             "        delayNs = 0;\n");
 
     static final List<Mutant> ALL = List.of(
-        Mutant.of("A leader reads without asking anybody", "12, I18", "role/ReadRounds.java",
+        Mutant.of("A leader reads without asking a quorum", "12, I18", "role/ReadRounds.java",
             "group.membership().countVoters(voters) >= group.quorum().phase2()",
             "voters != 0"),
-        Mutant.of("An answer from before the read counts", "12, I18", "role/ReadRounds.java",
+        Mutant.of("A response from before the read confirms it", "12, I18", "role/ReadRounds.java",
             "wanted = current + 1;",
             "wanted = Math.max(current, 1);"),
         Mutant.of("A new leader reads before it knows what was decided", "12, I18", "replica/ReplicaReads.java",
@@ -30,7 +30,7 @@ final class ReadMutants
 
     /** For {@link LeaseSeeds}. */
     static final List<Mutant> LEASES = List.of(
-        Mutant.of("A lease counts from the answer", "12, I18", "role/ReadRounds.java",
+        Mutant.of("A lease starts at the response, not the request", "12, I18", "role/ReadRounds.java",
             "        count(ballot);\n        final boolean isCovered",
             "        askedNs = answered < asked ? nowNs : askedNs;\n" +
                 "        count(ballot);\n        final boolean isCovered"));

@@ -4,7 +4,7 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 /**
- * Mistakes around a hosted state machine, which only its answers show. For {@link io.synod.simulation.MachineSeeds}.
+ * Mistakes around a member's state machine, which only its answers show. For {@link io.synod.simulation.MachineSeeds}.
  */
 final class ReplyMutants
 {
@@ -13,7 +13,7 @@ final class ReplyMutants
     private static final String QUERIES = "applier/PendingQueries.java";
 
     static final List<Mutant> ALL = List.of(
-        Mutant.of("A leader that was deposed sends the answers that it held back", "answers", QUERIES,
+        Mutant.of("A deposed leader sends the answers that it had deferred", "answers", QUERIES,
             "        final boolean isLed = isLed(query);\n",
             "        final boolean isLed = true;\n"),
         Mutant.of("Snapshots forget the answers that clients may lack", "V2", APPLIER,
@@ -28,18 +28,18 @@ final class ReplyMutants
         Mutant.of("Timers are called again when their entry had to wait", "I13", APPLIER,
             "        if (timedSlot != nextSlot)\n",
             "        if (nextSlot > 0)\n"),
-        Mutant.of("An early answer leaves before the ballot of its query is confirmed", "answers", QUERIES,
+        Mutant.of("An early answer is sent before its query's ballot is confirmed", "answers", QUERIES,
             "            query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));\n",
             "            query.keep(result, buffer, offset, length, mailbox.outbox().isLong(length));\n" +
                 " query.send(sink);\n"),
         Mutant.of("Members keep one answer for each client", "V2", KEPT,
             "drop(session, requestId - window);",
             "drop(session, requestId - 1);"),
-        Mutant.of("A client says that it has the answers to all that is acknowledged", "V2",
+        Mutant.of("A client confirms the answers of all acknowledged requests", "V2",
             "client/RequestSender.java",
             "Math.min(window.firstRequestId() - 1, answeredThrough)",
             "(window.firstRequestId() - 1)"),
-        Mutant.of("A query for the state with a command is sent as one for any state", "answers",
+        Mutant.of("An atLeast query is sent as a query for any state", "answers",
             "client/QueryCore.java",
             "query.nonce(), query.leastSequence, query.text,",
             "query.nonce(), Math.min(query.leastSequence, 0), query.text,"),

@@ -39,23 +39,23 @@ final class RetentionMutants
             ""),
 
         // What a snapshot may stand for.
-        Mutant.of("A snapshot counts before its name is durable", "names; I10", "snapshot/SnapshotStore.java",
+        Mutant.of("A snapshot is used before its name is durable", "names; I10", "snapshot/SnapshotStore.java",
             "        forceNames(name);\n",
             ""),
-        Mutant.of("A snapshot counts before its bytes are durable", "durable; I10", "snapshot/GrowingFile.java",
+        Mutant.of("A snapshot is used before its bytes are durable", "durable; I10", "snapshot/GrowingFile.java",
             "            force();\n            isOpen = false;\n",
             "            isOpen = false;\n"),
 
         // Truncation.
-        Mutant.of("The log is truncated behind the newest snapshot", "I10", "retention/RetentionManager.java",
+        Mutant.of("The log is truncated up to the newest snapshot", "I10", "retention/RetentionManager.java",
             "snapshots.get(SnapshotTaker.SNAPSHOTS_KEPT - 1).head().slot()",
             "snapshots.get(0).head().slot()"),
-        Mutant.of("The log is truncated behind a single snapshot", "I10", "retention/RetentionManager.java",
+        Mutant.of("The log is truncated up to a single snapshot", "I10", "retention/RetentionManager.java",
             "if (snapshots.size() < SnapshotTaker.SNAPSHOTS_KEPT)",
             "if (snapshots.isEmpty())")
             .and("snapshots.get(SnapshotTaker.SNAPSHOTS_KEPT - 1).head().slot()",
                 "snapshots.get(snapshots.size() - 1).head().slot()"),
-        Mutant.of("A candidate passes over what a promiser has truncated", "3.5 TruncIgnored", "role/Campaign.java",
+        Mutant.of("A candidate skips slots that a promiser has truncated", "3.5 TruncIgnored", "role/Campaign.java",
             "if (firstSlotsKept[id] > fromSlot)",
             "if (firstSlotsKept[id] < 0)"),
         Mutant.of("A leader sends a peer slots that it has truncated", "4.6", "role/PeerCursor.java",
@@ -69,7 +69,7 @@ final class RetentionMutants
         Mutant.of("The state of the acceptor forgets its chain", "2", "role/Acceptor.java",
             "        chainBallot = state.chainBallot();\n",
             ""),
-        Mutant.of("The state of the acceptor says that all it holds is decided", "2; history 15",
+        Mutant.of("The acceptor's state marks all its entries as decided", "2; history 15",
             "replica/DecidedMarks.java",
             "state.decided(decidedThrough, learner.lastTimeNs())",
             "state.decided(acceptor.acceptedThrough(), learner.lastTimeNs())"),

@@ -20,7 +20,7 @@ final class WideAreaMutants
         Mutant.of("Entries in flight are sent again after a silence", "13, B4", "role/PeerCursor.java",
             "if (!isMuchInFlight() || !journal",
             "if (isMuchInFlight() || !journal"),
-        Mutant.of("Only heartbeats are a sign of life", "13, V7", "role/Links.java",
+        Mutant.of("Only heartbeats show that a peer is alive", "13, V7", "role/Links.java",
             "heardNs[from] = Math.max(heardNs[from], nowNs);",
             ""),
         Mutant.of("Entries are fetched again while they are in flight", "13, B4", TIMES,
