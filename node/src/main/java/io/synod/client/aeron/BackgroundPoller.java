@@ -106,8 +106,8 @@ final class BackgroundPoller
             if (nowNs - registration.connection.polledUntilNs() >= NEGLECT_NS)
             {
                 neglected = registration.connection;
-                workCount += nowNs - registration.dueNs >= 0 || neglected.hasNewAnswers() ? poll(registration, nowNs) :
-                    0;
+                final boolean isDue = nowNs - registration.dueNs >= 0 || neglected.hasNewAnswers();
+                workCount += isDue ? poll(registration, nowNs) : 0;
             }
         }
         if (neglected == null)

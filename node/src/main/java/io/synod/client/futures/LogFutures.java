@@ -104,9 +104,7 @@ public final class LogFutures implements AutoCloseable
         }
     }
 
-    /**
-     * Whether the caller is a callback of one of the futures, and so must not wait for callbacks.
-     */
+    /** Whether the caller is a callback of one of the futures, and so must not wait for callbacks. */
     public boolean isInCallback()
     {
         return callbacks.isInside();
