@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -24,8 +24,9 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.StateDigests;
 
 /**
- * The agent of a state machine: applies decided commands, passes on replies, and compares the state with other
- * members'. The replica thread may also apply commands that take microseconds; the two threads take turns.
+ * Runs a state machine on the applier thread: applies decided commands, passes on replies, and compares digests of the
+ * state with the other members. The replica thread may also apply <i>short</i> commands, which take microseconds. A
+ * lock lets the two threads take turns.
  */
 public final class ApplierAgent implements Agent
 {
@@ -33,13 +34,13 @@ public final class ApplierAgent implements Agent
     /** The most entries that the replica thread applies in one turn. */
     private static final int MAX_SHORT = 4;
     private static final int WINDOW = StateDigests.MAX_DIGESTS;
-    private static final long QUIET_NS = 200_000_000L;
+    private static final long IDLE_NS = 200_000_000L;
 
     private final EntryReader reader;
     private final ReplicatedStateMachine machine;
     private final Applier applier;
     private final DigestHistory history;
-    private final DivergenceDetector judge;
+    private final DivergenceDetector detector;
     private final ApplierMailbox mailbox;
     private final ApplierOutbox outbox;
     private final NanoClock clock;
@@ -51,12 +52,12 @@ public final class ApplierAgent implements Agent
     private final long[] window = new long[WINDOW];
     private final StateDigests.Digests windowDigests = index -> window[index];
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[DigestMessage.MAX_LENGTH]);
-    private final ReplyCache answers;
-    private final MessageHandler onMessage = this::onMessage;
+    private final ReplyCache replies;
+    private final ControlledMessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
     /** Held by the thread that uses the machine. */
     private final ReentrantLock turn = new ReentrantLock();
-    /** False before the start, during a turn, and after one that has ended with an exception. */
+    /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
     private boolean isReady;
     private long sentSequence;
     private long changedNs;
@@ -64,7 +65,6 @@ public final class ApplierAgent implements Agent
     private boolean hasNewDigests;
 
     /**
-     * Creates an agent that has applied nothing.
      *
      * @param mailbox        shared with the replica thread.
      * @param decidedThrough the last slot that this thread may read.
@@ -95,30 +95,32 @@ public final class ApplierAgent implements Agent
         this.onApplied = onApplied;
         this.divergences = divergences;
         history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
-        judge = new DivergenceDetector(history, mailbox.inbox().memberCount());
-        answers = new ReplyCache(answersPerSession);
-        applier = new Applier(reader, machine, outbox, history, skips, answers);
+        detector = new DivergenceDetector(history, mailbox.inbox().memberCount());
+        replies = new ReplyCache(answersPerSession);
+        applier = new Applier(reader, machine, outbox, history, skips, replies);
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots = new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 
-    private void onMessage(final int type, final MutableDirectBuffer buffer, final int index, final int length)
+    private ControlledMessageHandler.Action onMessage(
+        final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
         if (type == ApplierInbox.TAKEN)
         {
-            answers.onTaken(buffer.getLong(index), buffer.getLong(index + 8));
+            replies.onTaken(buffer.getLong(index), buffer.getLong(index + 8));
         }
         else if (type == ApplierInbox.ASKED)
         {
-            answers.onAsked(buffer.getLong(index), buffer.getLong(index + 8));
+            replies.onAsked(buffer.getLong(index), buffer.getLong(index + 8));
         }
         else
         {
             final int count = DigestMessage.read(buffer, index, length, window);
-            judge.onDigests(type - 1, DigestMessage.lastSequence(buffer, index), window, count);
+            detector.onDigests(type - 1, DigestMessage.lastSequence(buffer, index), window, count);
             hasNewDigests = true;
         }
+        return ControlledMessageHandler.Action.CONTINUE;
     }
 
     @Override
@@ -137,7 +139,7 @@ public final class ApplierAgent implements Agent
         }
     }
 
-    /** Clears an interrupt left by the machine, which would stop this thread. That may be the replica thread. */
+    /** Also clears an interrupt left by the machine, which would stop this thread, even the replica thread. */
     private void endTurn()
     {
         Thread.interrupted();
@@ -168,7 +170,7 @@ public final class ApplierAgent implements Agent
                 return 0;
             }
             isReady = false;
-            final int workCount = step();
+            final int workCount = applyAndCompare();
             isReady = true;
             return workCount;
         }
@@ -178,7 +180,7 @@ public final class ApplierAgent implements Agent
         }
     }
 
-    private int step()
+    private int applyAndCompare()
     {
         // Read this before the snapshot requests: a request for a slot is made before later slots are decided.
         final long decided = decidedThrough.getAsLong();
@@ -247,7 +249,7 @@ public final class ApplierAgent implements Agent
             outbox.onReplica(false);
             mailbox.snapshots().onApplied(applier.appliedThrough());
             onApplied(before, decided);
-            // This only clears the flag: the caller is the replica thread, and polls for answers next.
+            // This only clears the outbox's wake flag: the caller is the replica thread, and polls for answers next.
             outbox.wakeReplica();
             isReady = true;
             return applier.appliedThrough() >= decided && !queries.areWaiting();
@@ -263,8 +265,8 @@ public final class ApplierAgent implements Agent
     {
         final long last = history.lastSequence();
         final long nextFull = (sentSequence / WINDOW + 1) * WINDOW;
-        final boolean isQuiet = last > sentSequence && nowNs - changedNs >= QUIET_NS;
-        final long through = nextFull <= last ? nextFull : isQuiet ? last : 0;
+        final boolean isIdle = last > sentSequence && nowNs - changedNs >= IDLE_NS;
+        final long through = nextFull <= last ? nextFull : isIdle ? last : 0;
         if (through == 0)
         {
             return 0;
@@ -286,17 +288,17 @@ public final class ApplierAgent implements Agent
 
     private void compare()
     {
-        judge.memberCount(mailbox.inbox().memberCount());
-        final long sequence = judge.judge();
+        detector.memberCount(mailbox.inbox().memberCount());
+        final long sequence = detector.judge();
         if (sequence != DivergenceDetector.NONE)
         {
             throw divergences.report(memberId, sequence, "this member is stopped: a majority has another state. " +
                 "First check that it hosts the same state machines as the others");
         }
-        if (judge.divergedMember() >= 0 && !isPeerReported)
+        if (detector.divergedMember() >= 0 && !isPeerReported)
         {
             isPeerReported = true;
-            mailbox.report(divergences.report(judge.divergedMember(), judge.divergedSequence(),
+            mailbox.report(divergences.report(detector.divergedMember(), detector.divergedSequence(),
                 "a majority, this member included, has another state"));
         }
     }

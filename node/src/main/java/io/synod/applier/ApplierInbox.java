@@ -3,15 +3,14 @@ package io.synod.applier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
-import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.transport.StateDigests;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * The messages from the replica thread to the state machine: queries, peers' digests, and which replies clients have or
- * lack.
+ * The messages from the replica thread to the applier thread: queries, peers' digests, and reports of which replies a
+ * client has received or is missing.
  */
 public final class ApplierInbox
 {
@@ -51,22 +50,13 @@ public final class ApplierInbox
         return queries.write(1, query, 0, query.capacity());
     }
 
-    /**
-     * Reports that a client has the answers up to a request. The message may be dropped, because the client repeats it.
-     *
-     * @param requestId inclusive.
-     */
+    /** Reports that a client has the answers through a request. The client repeats this, so it may be dropped. */
     public void putTaken(final long sessionId, final long requestId)
     {
         putRequest(TAKEN, sessionId, requestId);
     }
 
-    /**
-     * Reports that a client lacks the answers from a request on. The message may be dropped, because the client repeats
-     * it.
-     *
-     * @param requestId the first request whose answer is missing.
-     */
+    /** Reports that a client lacks the answers from a request on. The client repeats this, so it may be dropped. */
     public void putAsked(final long sessionId, final long requestId)
     {
         putRequest(ASKED, sessionId, requestId);
@@ -82,7 +72,7 @@ public final class ApplierInbox
 
     // Called by the applier's thread.
 
-    int read(final MessageHandler handler)
+    int read(final ControlledMessageHandler handler)
     {
         return ring.read(handler);
     }
@@ -90,7 +80,7 @@ public final class ApplierInbox
     /** Delivers queries until the handler declines one. */
     int readQueries(final ControlledMessageHandler handler)
     {
-        return queries.controlledRead(handler);
+        return queries.read(handler);
     }
 
     /** The number of members whose states are compared. */

@@ -16,15 +16,16 @@ public final class ApplierMailbox
     /**
      * The ring sizes in bytes, which are powers of two.
      *
-     * @param toApplier for peers' digests, and clients' confirmations of and requests for answers.
+     * @param toApplier for peers' digests, and clients' reports of received and missing replies.
      * @param answer    the longest answer that goes into the ring.
      */
     public record Lengths(int toReplica, int toApplier, int queries, int answer)
     {
     }
 
-    /** The lengths for log 0. */
-    private static final Lengths USUAL = new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
+    /** The default sizes, which named logs reach only by growing. */
+    private static final Lengths DEFAULT_LENGTHS =
+        new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
 
     private static final int SMALL_RING_LENGTH = 256;
 
@@ -34,27 +35,18 @@ public final class ApplierMailbox
     private final Consumer<Throwable> reports;
     private final MachineSnapshotMailbox snapshots;
     private final StatusTables tables = new StatusTables();
-    /** Set before the threads start. */
+    /** See {@link #applyShort}. Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
     private final GuardedLimit limit = new GuardedLimit(this::report);
     private final Sleeper applier;
 
-    /**
-     * Creates an empty mailbox.
-     *
-     * @param reports receives errors that do not stop the member.
-     * @param replica the replica thread.
-     */
+    /** {@code reports} receives errors that do not stop the member, and {@code replica} is the replica thread. */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica)
     {
-        this(reports, replica, new Sleeper(), USUAL, false);
+        this(reports, replica, new Sleeper(), DEFAULT_LENGTHS, false);
     }
 
-    /**
-     * Creates a mailbox with other ring sizes.
-     *
-     * @param lengths small rings make answers wait.
-     */
+    /** Creates a mailbox with other ring sizes. Small rings make answers wait. */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica, final Lengths lengths)
     {
         this(reports, replica, new Sleeper(), lengths, false);
@@ -81,7 +73,7 @@ public final class ApplierMailbox
      */
     public static ApplierMailbox small(final Consumer<Throwable> reports, final Sleeper replica, final Sleeper applier)
     {
-        return new ApplierMailbox(reports, replica, applier, USUAL, true);
+        return new ApplierMailbox(reports, replica, applier, DEFAULT_LENGTHS, true);
     }
 
     /** Leaves all commands to the applier's thread. Call this after the applier is created, before the replica runs. */
@@ -128,7 +120,7 @@ public final class ApplierMailbox
         return new GrowingRing(isSmall ? SMALL_RING_LENGTH : capacity, capacity);
     }
 
-    /** Sets what applies short commands up to a slot, on the replica's thread. */
+    /** Sets the function behind {@link #applyShort}. */
     void shortWork(final LongPredicate newShortWork)
     {
         shortWork = newShortWork;
@@ -146,12 +138,7 @@ public final class ApplierMailbox
         reports.accept(problem);
     }
 
-    /**
-     * Applies decided commands, if that takes only microseconds.
-     *
-     * @param decided the last decided slot.
-     * @return false if work is left for the applier thread.
-     */
+    /** Applies commands through a slot, if that takes microseconds. Returns false if the applier has work left. */
     boolean applyShort(final long decided)
     {
         return shortWork.test(decided);

@@ -23,10 +23,10 @@ import io.synod.transport.client.MachineReplies;
  */
 final class ApplierOutbox implements ReplySink
 {
-    /** This member sends no replies, or no timer is set. */
+    /** As a sequence: this member sends no replies. As a time: no timer is set. */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Session id, request id and sequence, or connection, nonce and result; then the answer. */
+    /** Precedes an answer: a command's session, request id and sequence, or a query's connection, nonce, result. */
     static final int HEADER_LENGTH = 24;
 
     /** The longest message in the ring. */
@@ -36,7 +36,7 @@ final class ApplierOutbox implements ReplySink
     static final int DIGESTS = 2;
     static final int ANSWERED = 3;
 
-    /** Added to the type of a message whose answer is the next one of {@link #longReply}. */
+    /** Added to a message's type if its answer is in the queue of long replies, and not in the ring. */
     static final int LONG = 16;
 
     private static final int LONG_REPLIES = 4;
@@ -83,19 +83,17 @@ final class ApplierOutbox implements ReplySink
     @Override
     public boolean makeRoom()
     {
-        return waitingLength == 0 || isOnReplica && trySend() || pass();
+        return waitingLength == 0 || isOnReplica && trySendDirectly() || tryEnqueue();
     }
 
     /** Records which thread is applying commands. Call this only during that thread's turn. */
-    void onReplica(final boolean isThere)
+    void onReplica(final boolean isReplicaThread)
     {
-        isOnReplica = isThere;
+        isOnReplica = isReplicaThread;
     }
 
-    /**
-     * Hands the waiting reply directly to the replica thread's handler, unless it would overtake a reply in the ring.
-     */
-    private boolean trySend()
+    /** Hands the waiting reply to the replica thread's handler, unless it would overtake a reply in the ring. */
+    private boolean trySendDirectly()
     {
         if (waitingType == RESULT && ring.isEmpty() &&
             directHandler.onMessage(RESULT, waiting, 0, waitingLength) != ControlledMessageHandler.Action.ABORT)
@@ -105,7 +103,7 @@ final class ApplierOutbox implements ReplySink
         return waitingLength == 0;
     }
 
-    private boolean pass()
+    private boolean tryEnqueue()
     {
         if (waitingReply != null && longReplies.offer(waitingReply))
         {
@@ -119,7 +117,7 @@ final class ApplierOutbox implements ReplySink
         return waitingLength == 0;
     }
 
-    /** Passes an answer on, or holds it if the ring is full. Call this only after {@link #makeRoom} succeeded. */
+    /** Passes an answer on, or retains it if the ring is full. Call this only after {@link #makeRoom} succeeded. */
     private void put(
         final int type,
         final long first,
@@ -153,13 +151,11 @@ final class ApplierOutbox implements ReplySink
         // On the replica thread the next makeRoom sends it, so that no transport code runs inside the machine.
         if (!isOnReplica)
         {
-            pass();
+            tryEnqueue();
         }
     }
 
-    /**
-     * Call this after an iteration, because waking the replica thread for each answer would cost more than the answers.
-     */
+    /** Wakes the replica thread for new messages. Call this once per iteration: a wake-up per answer is too slow. */
     void wakeReplica()
     {
         if (isWakeDue)
@@ -184,7 +180,7 @@ final class ApplierOutbox implements ReplySink
         }
     }
 
-    /** Resends an answer. Only a leader sends it, but the command may be from before its leadership. */
+    /** Resends an answer if this member leads, even if the command is from before its leadership. */
     @Override
     public void onResultAgain(
         final long sessionId,
@@ -231,7 +227,7 @@ final class ApplierOutbox implements ReplySink
 
     // Called by the replica's thread.
 
-    /** Sets what sends the replies to short commands, on the replica's thread. */
+    /** Sets the handler that sends the replies to short commands. */
     void directHandler(final ControlledMessageHandler handler)
     {
         directHandler = handler;
@@ -245,7 +241,7 @@ final class ApplierOutbox implements ReplySink
 
     int read(final ControlledMessageHandler handler)
     {
-        return ring.controlledRead(handler);
+        return ring.read(handler);
     }
 
     boolean hasMessages()

@@ -5,11 +5,6 @@ package io.synod.applier;
 @FunctionalInterface
 public interface DivergenceReports
 {
-    /**
-     * Creates an exception.
-     *
-     * @param memberId the member whose state differs from the majority's.
-     * @param sequence the first command after which the states are known to differ.
-     */
+    /** {@code memberId} is known to differ from the majority after the command with this sequence. */
     RuntimeException report(int memberId, long sequence, String effect);
 }

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
-import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
@@ -38,7 +37,7 @@ final class GrowingRing
 
     private final int maxCapacity;
     private final boolean mayGrow;
-    private Part written;
+    private Part writerPart;
     private Part read;
 
     /** Both capacities are powers of two. */
@@ -46,8 +45,8 @@ final class GrowingRing
     {
         this.maxCapacity = maxCapacity;
         mayGrow = firstCapacity < maxCapacity;
-        written = new Part(Math.min(firstCapacity, maxCapacity));
-        read = written;
+        writerPart = new Part(Math.min(firstCapacity, maxCapacity));
+        read = writerPart;
     }
 
     int maxMessageLength()
@@ -58,7 +57,7 @@ final class GrowingRing
     /** Returns false if the longest ring is full. */
     boolean write(final int type, final DirectBuffer buffer, final int offset, final int length)
     {
-        final OneToOneRingBuffer ring = written.ring;
+        final OneToOneRingBuffer ring = writerPart.ring;
         if (ring.capacity() == maxCapacity)
         {
             return ring.write(type, buffer, offset, length);
@@ -69,35 +68,28 @@ final class GrowingRing
         }
         final int wanted = Math.max(GROWTH * ring.capacity(), MESSAGE_PART * length);
         final Part longer = new Part(Math.min(maxCapacity, BitUtil.findNextPositivePowerOfTwo(wanted)));
-        written.next = longer;
-        written = longer;
+        writerPart.next = longer;
+        writerPart = longer;
         return longer.ring.write(type, buffer, offset, length);
     }
 
-    /** For the reader. */
+    /** Only the reader may call this. */
     boolean isEmpty()
     {
         return oldest().size() == 0;
     }
 
-    int read(final MessageHandler handler)
-    {
-        final OneToOneRingBuffer ring = oldest();
-        final long position = ring.consumerPosition();
-        final int count = ring.read(handler);
-        return count == 0 && wasPadding(ring, position) ? read(handler) : count;
-    }
-
-    int controlledRead(final ControlledMessageHandler handler)
+    int read(final ControlledMessageHandler handler)
     {
         final OneToOneRingBuffer ring = oldest();
         final long position = ring.consumerPosition();
         final int count = ring.controlledRead(handler);
-        return count == 0 && wasPadding(ring, position) ? controlledRead(handler) : count;
+        return count == 0 && wasPadding(ring, position) ? read(handler) : count;
     }
 
     /**
-     * A read that consumes only the padding at the ring's end reports no work, so a shared thread would not read again.
+     * Whether a read has consumed only the padding at the ring's end. It must then be repeated: it reports no work, so
+     * a thread that is shared by many logs would not read again.
      */
     private boolean wasPadding(final OneToOneRingBuffer ring, final long position)
     {

@@ -12,13 +12,13 @@ import io.synod.StateLimit;
 import io.synod.server.RightsCheck;
 
 /**
- * Calls the hosted machine's {@link StateLimit} on the replica's thread. Exceptions of the limit are reported and do
- * not stop the member, because a client's request can cause them.
+ * Calls the state machine's {@link StateLimit} on the replica's thread. Exceptions of the limit are reported and do not
+ * stop the member, because a client's request can cause them.
  */
 public final class GuardedLimit implements RightsCheck.Authorizer
 {
     private final Consumer<Throwable> reports;
-    /** Ends with the request being checked, so that the limit cannot read the next one. */
+    /** A view that ends where the request being checked ends, so that the limit cannot read the next request. */
     private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
     /** Null if there is no machine, or it has no limit. */
     private StateLimit limit;
@@ -51,7 +51,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         budget = newBudget;
     }
 
-    /** Updates the shared budget. For the thread that applies commands, which includes visits without commands. */
+    /** Updates the shared budget. The thread that applies commands calls this in every iteration, even an idle one. */
     void onApplied()
     {
         if (budget != null && limit != null)
@@ -66,7 +66,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         return limit != null && limit.reclaim();
     }
 
-    /** The state no longer counts against the shared budget. */
+    /** Removes this machine's state from the shared budget. */
     void onClose()
     {
         if (budget != null)

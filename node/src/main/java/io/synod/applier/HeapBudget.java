@@ -6,9 +6,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.StateLimit;
 
 /**
- * Sums the heap that the state machines of a node's logs use, and reports the others' usage to each. Only leaders act
- * on it, before a command is in the log, so members with different totals still agree on each command. It also limits
- * the number of replicas, each of which needs some heap regardless of its state. Thread-safe.
+ * Sums the heap that the state machines of a node's logs use, and reports to each machine how much the others use. Only
+ * leaders act on that figure, before a command is in the log, so members with different totals still agree on each
+ * command. This class also limits the number of replicas, each of which needs some heap regardless of its state.
+ * Thread-safe.
  */
 public final class HeapBudget
 {
@@ -57,7 +58,7 @@ public final class HeapBudget
         return Math.max(0, (long)(heapBytes * MAX_FOR_NEW_LOGS) - replicas * REPLICA_BYTES - total.get());
     }
 
-    /** Returns why the node cannot host one more replica, of a new log or of an existing one; null if it can. */
+    /** Returns why the node cannot run one more replica, of a new log or of an existing one; null if it can. */
     public String refusalOfReplica(final boolean isNewLog)
     {
         final int count = replicas;

@@ -20,8 +20,8 @@ import io.synod.transport.PeerIdentity;
 import io.synod.transport.StateDigests;
 
 /**
- * The replica thread's part of hosting a state machine: sends its replies and digests, and appends an entry when a
- * timer is due.
+ * The replica thread's part of running a state machine: sends the machine's replies and digests, passes queries to it,
+ * and appends an empty entry (a <i>tick</i>) when one of its timers is due.
  */
 public final class MachineBridge
 {
@@ -48,12 +48,7 @@ public final class MachineBridge
     private long tickedBallot = Ballot.NONE;
     private long tickedSlot;
 
-    /**
-     * Creates an idle host.
-     *
-     * @param mailbox shared with the applier thread.
-     * @param clock   the same as the replica's.
-     */
+    /** The clock must be the same as the replica's. */
     public MachineBridge(
         final ApplierMailbox mailbox,
         final Replica replica,
@@ -70,7 +65,9 @@ public final class MachineBridge
         firstReplied = replica.decidedSequence() + 1;
         this.group = group;
         memberId = identity.memberId();
-        queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), this::onAnswer, clock);
+        final QueryReplySink replies = (connectionId, nonce, result, answer, offset, length) ->
+            service.machineResponses().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
+        queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), replies, clock);
         outbox.directHandler(onMessage);
         updateMembers();
         encoder = new DigestEncoder(identity, sink);
@@ -94,11 +91,7 @@ public final class MachineBridge
         queries.add(connectionId, nonce, leastSequence, text, offset, length);
     }
 
-    /**
-     * Passes on the queries whose slot is known. Call this after the replica's iteration.
-     *
-     * @return the number of queries passed to the applier since the last call.
-     */
+    /** See {@link PendingQueries#work}. Call this after the replica's iteration. */
     public int passQueries(final long nowNs)
     {
         return queries.work(nowNs);
@@ -110,7 +103,7 @@ public final class MachineBridge
         adapter.onFrame(buffer, offset, length);
     }
 
-    /** Call this before entries that were decided under this role are published to the applier. */
+    /** Only a leader replies. Call this before entries decided under this role are published to the applier. */
     public void onRole(final Role role)
     {
         outbox.replyFrom(role == Role.LEADER ? firstReplied : ApplierOutbox.NEVER);
@@ -131,7 +124,7 @@ public final class MachineBridge
         return workCount;
     }
 
-    /** How long this host can go without an iteration unless the applier wakes it, as in {@link Replica#restNs}. */
+    /** How long this bridge can go without an iteration unless the applier wakes it, as in {@link Replica#restNs}. */
     public long restNs()
     {
         if (queries.isWaiting() || outbox.hasMessages())
@@ -200,17 +193,6 @@ public final class MachineBridge
             encoder.sendStateDigest(peer, lastSequence, digests, 0, count);
         }
         return ControlledMessageHandler.Action.CONTINUE;
-    }
-
-    private void onAnswer(
-        final long connectionId,
-        final long nonce,
-        final long result,
-        final DirectBuffer answer,
-        final int offset,
-        final int length)
-    {
-        service.machineResponses().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
     }
 
     /** Returns false if the client's queue is full, and the answer is then delivered again. */

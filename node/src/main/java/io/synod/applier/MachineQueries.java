@@ -18,10 +18,10 @@ import io.synod.transport.client.MachineReplies;
 /** The applier thread's part of queries: runs each one once the state machine has applied enough of the log. */
 final class MachineQueries
 {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     /** How long a query may be deferred. Its client retries after half a second, perhaps on another member. */
-    private static final long PATIENCE_NS = 300_000_000L;
+    private static final long MAX_DEFERRAL_NS = 300_000_000L;
     /**
      * The minimum pause between two rounds of deferred queries, however much the state changes. The thread spins
      * meanwhile. Named logs share one thread and may wait for each other, so they pause only for as long as the last
@@ -60,7 +60,7 @@ final class MachineQueries
         this.machine = machine;
     }
 
-    /** Call this only when commands may be applied, because queries may touch the state that a snapshot is writing. */
+    /** Runs queries. Call this only when commands may be applied: a snapshot may be writing the state otherwise. */
     int work()
     {
         return mailbox.inbox().readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
@@ -111,14 +111,14 @@ final class MachineQueries
 
     private boolean tryAnswer(final Waiting query, final boolean isChanged, final long nowNs)
     {
-        final boolean isLate = nowNs - query.sinceNs >= PATIENCE_NS;
+        final boolean isLate = nowNs - query.sinceNs >= MAX_DEFERRAL_NS;
         if (!isChanged && !isLate)
         {
             return false;
         }
         if (!mailbox.outbox().makeRoom())
         {
-            // This query has not seen the change, so force another round.
+            // This query has not seen the change, so another round is needed.
             askedThrough = Long.MIN_VALUE;
             return false;
         }
@@ -142,17 +142,13 @@ final class MachineQueries
         isAnswered = false;
         try
         {
-            if (!mayWait)
-            {
-                machine.ask(text, offset, length, reply);
-            }
-            else if (!machine.askOrWait(text, offset, length, reply) && !isAnswered)
+            if (!machine.ask(text, offset, length, mayWait, reply) && !isAnswered)
             {
                 return false;
             }
             if (!isAnswered)
             {
-                reply(NOTHING, 0, 0);
+                reply(EMPTY, 0, 0);
             }
         }
         catch (final Throwable ex)
@@ -160,7 +156,7 @@ final class MachineQueries
             mailbox.report(new IllegalStateException("the state machine threw " + ex + " when it was asked", ex));
             if (!isAnswered)
             {
-                mailbox.outbox().putReply(connectionId, nonce, MachineReplies.FAILED, NOTHING, 0, 0);
+                mailbox.outbox().putReply(connectionId, nonce, MachineReplies.FAILED, EMPTY, 0, 0);
             }
         }
         return true;

@@ -19,7 +19,7 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     private volatile long restoredSlot = NONE;
     private volatile long appliedThrough;
     private volatile boolean isUnsupported;
-    /** Whether a state is being written that later commands would change. */
+    /** Whether commands must wait, because they would change the state that a snapshot is writing. */
     private volatile boolean isBlocked;
     private volatile boolean isBlockedByWriting;
 
@@ -106,7 +106,7 @@ public final class MachineSnapshotMailbox implements SnapshotSource
         return isBlocked;
     }
 
-    /** The slot of a snapshot that the machine must restore, once; {@link #NONE} if there is none. */
+    /** Returns and clears the slot of a snapshot that the machine must restore; {@link #NONE} if there is none. */
     long takeRestore()
     {
         final long slot = restoredSlot;

@@ -15,18 +15,17 @@ import io.synod.snapshot.SnapshotStore;
 record MachineSnapshots(
     Applier applier, SnapshotStore store, MachineSnapshotMailbox mailbox, Consumer<Throwable> reports)
 {
-    /** Restores the newest readable snapshot that is ahead of the machine. Returns false if there is none. */
-    boolean restoreNewest()
+    /** Restores the newest readable snapshot that is ahead of the machine, if there is one. */
+    void restoreNewest()
     {
         for (final SnapshotInfo info : store.list())
         {
             if (info.head().slot() > applier.appliedThrough() && restore(info))
             {
                 mailbox.onApplied(applier.appliedThrough());
-                return true;
+                return;
             }
         }
-        return false;
     }
 
     private boolean restore(final SnapshotInfo info)
@@ -50,11 +49,7 @@ record MachineSnapshots(
         }
     }
 
-    /**
-     * Restores a peer's snapshot if one has arrived, and prepares to take a snapshot if one is wanted.
-     *
-     * @return false if no command may be applied now.
-     */
+    /** Restores a peer's snapshot, or prepares to take one, if due. Returns false if no command may be applied. */
     boolean begin()
     {
         if (mailbox.isBlocked())

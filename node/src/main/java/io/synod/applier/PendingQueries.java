@@ -16,14 +16,16 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * Holds queries until it is known up to which slot the state machine must have applied the log for them. Runs on the
- * replica thread. A query that waits for a future command costs nothing until that is decided.
+ * Queues each query until its <i>required slot</i> is known: the slot through which the state machine must have applied
+ * the log before it answers. A linearizable query is run <i>early</i>, while a quorum still confirms this member's
+ * leadership, and its answer is retained until then. A query that waits for a future command costs nothing until that
+ * command is decided. Runs on the replica thread.
  */
 final class PendingQueries
 {
     /** The total size of waiting queries. */
     private static final int MAX_BYTES = 16 << 20;
-    /** The total size of answers that are held back. */
+    /** The total size of answers that wait for the confirmation of leadership. */
     private static final int MAX_RETAINED_BYTES = 4 << 20;
 
     /** How many query objects are kept for reuse. Large ones are not kept. */
@@ -36,7 +38,7 @@ final class PendingQueries
     private final LongPredicate isConnected;
     private final QueryReplySink sink;
     private final NanoClock clock;
-    private final LongHashSet known = new LongHashSet();
+    private final LongHashSet runningKeys = new LongHashSet();
     /** New linearizable queries, and those that wait for a quorum to confirm this member's leadership. */
     private final ArrayDeque<PendingQuery> latest = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> unconfirmed = new ArrayDeque<>();
@@ -52,12 +54,7 @@ final class PendingQueries
     private long sweptNs;
     private int passed;
 
-    /**
-     * Starts without queries.
-     *
-     * @param mailbox shared with the applier thread.
-     * @param clock   the same as the replica's.
-     */
+    /** The clock must be the same as the replica's. */
     PendingQueries(
         final Replica replica,
         final ApplierMailbox mailbox,
@@ -81,16 +78,16 @@ final class PendingQueries
         final int length)
     {
         // Queries for future commands may wait for a long time, so they must leave space for the others.
-        final int most = leastSequence > replica.decidedSequence() ? MAX_BYTES / 2 : MAX_BYTES;
+        final int maxBytes = leastSequence > replica.decidedSequence() ? MAX_BYTES / 2 : MAX_BYTES;
         // Drop it if there is no space, or if it is a retry of a query that is still running.
-        if (waitingBytes + PendingQuery.HEADER_LENGTH + length > most || !known.add(PendingQuery.key(connectionId,
-            nonce)))
+        if (waitingBytes + PendingQuery.HEADER_LENGTH + length > maxBytes ||
+            !runningKeys.add(PendingQuery.key(connectionId, nonce)))
         {
             return;
         }
         waitingBytes += PendingQuery.HEADER_LENGTH + length;
         final PendingQuery query = spare.isEmpty() ? new PendingQuery() : spare.removeLast();
-        query.take(connectionId, nonce, text, offset, length);
+        query.set(connectionId, nonce, text, offset, length);
         query.leastSequence = leastSequence;
         if (leastSequence == MachineReplies.LATEST)
         {
@@ -107,8 +104,8 @@ final class PendingQueries
     }
 
     /**
-     * Handles the machine's answer to a query. It is held back until this member's leadership at the query's arrival is
-     * confirmed, and is dropped if that fails.
+     * Handles the machine's answer to a query. It is retained until this member's leadership at the query's arrival is
+     * confirmed, and is dropped if the confirmation fails.
      */
     void onAnswer(
         final long connectionId,
@@ -126,7 +123,7 @@ final class PendingQueries
             return;
         }
         // From now on a retry runs the query again.
-        known.remove(key);
+        runningKeys.remove(key);
         if (query != null)
         {
             early.remove(key);
@@ -179,7 +176,12 @@ final class PendingQueries
                 query.ballot = replica.leaderBallot();
                 query.bytes.putLong(0, replica.decidedThrough());
                 unconfirmed.add(query);
-                askEarly(query);
+                query.isEarly = ready.isEmpty() && mailbox.inbox().putQuery(query.bytes);
+                if (query.isEarly)
+                {
+                    early.put(query.key(), query);
+                    passed++;
+                }
             }
             else
             {
@@ -189,18 +191,8 @@ final class PendingQueries
         return 1;
     }
 
-    private void askEarly(final PendingQuery query)
-    {
-        query.isEarly = ready.isEmpty() && mailbox.inbox().putQuery(query.bytes);
-        if (query.isEarly)
-        {
-            early.put(query.key(), query);
-            passed++;
-        }
-    }
-
     /**
-     * Passes on the queries whose slot is known. Call this after the replica's iteration.
+     * Passes to the applier the queries whose required slot is known. Call this after the replica's iteration.
      *
      * @return the number of queries passed to the applier since the last call.
      */
@@ -210,9 +202,9 @@ final class PendingQueries
         {
             passKnown(nowNs);
         }
-        final int since = passed;
+        final int count = passed;
         passed = 0;
-        return since;
+        return count;
     }
 
     boolean isWaiting()
@@ -244,13 +236,13 @@ final class PendingQueries
     /** Called once it is known whether this member still led when the query arrived. */
     private void settle(final PendingQuery query)
     {
-        final boolean isLed = isLed(query);
+        final boolean isStillLeader = isStillLeader(query);
         if (query.isEarly && !query.isAnswered())
         {
             query.isEarly = false;
-            query.isLost = !isLed;
+            query.isLost = !isStillLeader;
         }
-        else if (!isLed)
+        else if (!isStillLeader)
         {
             drop(query);
         }
@@ -267,22 +259,22 @@ final class PendingQueries
 
     private boolean isSettled(final PendingQuery query)
     {
-        return replica.reads().confirmed() >= query.read || !isLed(query);
+        return replica.reads().confirmed() >= query.read || !isStillLeader(query);
     }
 
-    private boolean isLed(final PendingQuery query)
+    private boolean isStillLeader(final PendingQuery query)
     {
         return replica.role() == Role.LEADER && replica.leaderBallot() == query.ballot;
     }
 
     private boolean dropIfGone(final PendingQuery query)
     {
-        final boolean isLeft = !isConnected.test(query.connectionId());
-        if (isLeft)
+        final boolean isGone = !isConnected.test(query.connectionId());
+        if (isGone)
         {
             drop(query);
         }
-        return isLeft;
+        return isGone;
     }
 
     private void pass(final PendingQuery query, final long slot)
@@ -308,7 +300,7 @@ final class PendingQueries
     /** Forgets a query. Its client has the answer, or will retry here or on another member. */
     private void drop(final PendingQuery query)
     {
-        known.remove(query.key());
+        runningKeys.remove(query.key());
         early.remove(query.key());
         free(query);
     }

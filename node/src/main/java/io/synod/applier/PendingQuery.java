@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A client's query that is waiting on a member. The object is reusable. */
 final class PendingQuery
 {
-    /** Slot, connection and nonce come before the text. */
+    /** The required slot, the connection id and the nonce precede the query's text. */
     static final int HEADER_LENGTH = 24;
 
     private static final int SPARE_LENGTH = 256;
@@ -17,10 +17,12 @@ final class PendingQuery
     /** The message that the applier gets. */
     final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     long leastSequence;
+    /** The round of leadership confirmation that this query waits for. */
     long read;
     long ballot;
     /** Whether the applier already has the query, although leadership is not confirmed yet. */
     boolean isEarly;
+    /** Whether the confirmation failed, so that the answer must be dropped. */
     boolean isLost;
     private byte[] array = new byte[SPARE_LENGTH];
     private final UnsafeBuffer shortReply = new UnsafeBuffer(0, 0);
@@ -28,7 +30,7 @@ final class PendingQuery
     private DirectBuffer answer;
     private long result;
 
-    void take(final long connectionId, final long nonce, final DirectBuffer text, final int offset, final int length)
+    void set(final long connectionId, final long nonce, final DirectBuffer text, final int offset, final int length)
     {
         if (array.length < HEADER_LENGTH + length)
         {

@@ -7,11 +7,6 @@ import org.agrona.DirectBuffer;
 @FunctionalInterface
 interface QueryReplySink
 {
-    /**
-     * Sends an answer to its client.
-     *
-     * @param result the last applied sequence, or a code.
-     * @param buffer holds the answer.
-     */
+    /** Sends an answer to its client. {@code result} is the last applied sequence, or an error code. */
     void onAnswer(long connectionId, long nonce, long result, DirectBuffer buffer, int offset, int length);
 }

@@ -14,7 +14,7 @@ public final class StatusTables
 
     private volatile boolean isWanted;
     private volatile List<StateTable> tables = List.of();
-    private long madeNs = System.nanoTime() - INTERVAL_NS;
+    private long refreshedNs = System.nanoTime() - INTERVAL_NS;
 
     /** Returns the newest tables without blocking; empty on the first call. For any thread. */
     public List<StateTable> get()
@@ -23,15 +23,15 @@ public final class StatusTables
         return tables;
     }
 
-    /** For the thread that uses the machine. */
+    /** Refreshes the tables if that is due. For the thread that uses the machine. */
     void work(final ReplicatedStateMachine machine, final long nowNs)
     {
-        if (!isWanted || nowNs - madeNs < INTERVAL_NS)
+        if (!isWanted || nowNs - refreshedNs < INTERVAL_NS)
         {
             return;
         }
         isWanted = false;
-        madeNs = nowNs;
+        refreshedNs = nowNs;
         try
         {
             tables = List.copyOf(machine.tables());

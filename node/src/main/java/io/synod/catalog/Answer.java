@@ -13,13 +13,4 @@ import java.util.List;
 record Answer(
     Status status, long revision, String text, List<CatalogEntry> entries, List<Integer> ids, Recovery recovery)
 {
-    Answer(
-        final Status status,
-        final long revision,
-        final String text,
-        final List<CatalogEntry> entries,
-        final List<Integer> ids)
-    {
-        this(status, revision, text, entries, ids, Recovery.NONE);
-    }
 }

@@ -18,9 +18,9 @@ import io.synod.NamedLogs;
 import io.synod.protocol.MemberSet;
 
 /**
- * The replicated state of the catalog. It only records decisions. Placement is decided outside ({@link Planner}), so
- * that a release can change it without making members diverge. The applier changes the state while the node's agent
- * reads it.
+ * The replicated state of the catalog, which lists the named logs and their replicas. It only records decisions.
+ * Placement is decided outside ({@link Planner}), so that a release can change it without making members diverge. The
+ * applier thread changes the state while the node's {@link CatalogAgent} reads it.
  */
 public final class Catalog
 {
@@ -47,8 +47,8 @@ public final class Catalog
     /** Why recent creations failed, by name, for the clients that wait for them. */
     private final Map<String, String> failures = new LinkedHashMap<>();
     /**
-     * For each node, the revision at which its drain mark last changed: positive while it drains, and otherwise
-     * negated.
+     * For each node, the revision at which it last started or stopped draining, which is giving up its replicas before
+     * its removal. Positive while it drains, and otherwise negated.
      */
     private final long[] drainRevisions = new long[Long.SIZE];
     /** For each node, the epoch of log 0 in which it was marked for draining; 0 if it is not draining. */
@@ -66,7 +66,7 @@ public final class Catalog
     private long digest;
     /** Not replicated: the ids whose entries have changed since {@link #takeChanged}. */
     private final Set<Integer> changed = new TreeSet<>();
-    /** Not replicated. */
+    /** Not replicated: the protocol version that all members are known to support. */
     private volatile int clusterVersion;
 
     public Catalog()
@@ -164,7 +164,7 @@ public final class Catalog
         return drainEpochs[node];
     }
 
-    /** Until the membership has passed this epoch, an earlier order may still promote a learner that is not wanted. */
+    /** Until the catalog's membership has passed this epoch, an earlier order may still promote an unwanted learner. */
     synchronized int unsafeEpoch()
     {
         return unsafeEpoch;
@@ -304,13 +304,13 @@ public final class Catalog
         {
             zones = zones.with(locate.node(), locate.site());
         }
-        else if (update instanceof Update.OfRecovery step && recoveries.containsKey(step.id()))
+        else if (update instanceof Update.OfRecovery ofRecovery && recoveries.containsKey(ofRecovery.id()))
         {
-            putRecovery(step.id(), recovery(step.id()).with(step));
+            putRecovery(ofRecovery.id(), recovery(ofRecovery.id()).with(ofRecovery));
         }
         else if (update instanceof Update.Drain drain)
         {
-            mark(drain);
+            markDraining(drain);
         }
         else if (update instanceof Update.Place place && entries.containsKey(place.id()))
         {
@@ -322,7 +322,7 @@ public final class Catalog
         }
         else if (update instanceof Update.Apply apply && entries.containsKey(apply.id()))
         {
-            note(entries.get(apply.id()), apply);
+            recordAbsence(entries.get(apply.id()), apply);
         }
         else if (update instanceof Update.Restored restored)
         {
@@ -334,7 +334,7 @@ public final class Catalog
         }
     }
 
-    private void mark(final Update.Drain drain)
+    private void markDraining(final Update.Drain drain)
     {
         final int node = drain.node();
         if (drain.revision() >= Math.abs(drainRevisions[node]) && drain.epoch() >= drainEpochs[node])
@@ -401,7 +401,7 @@ public final class Catalog
         }
     }
 
-    private void note(final CatalogEntry entry, final Update.Apply apply)
+    private void recordAbsence(final CatalogEntry entry, final Update.Apply apply)
     {
         if (recovery(entry.id()).isPending(entry))
         {
@@ -478,12 +478,7 @@ public final class Catalog
         out.writeInt(unsafeEpoch);
         CatalogCodec.writeList(out, entries.values(), CatalogCodec::writeEntry);
         dropped.writeTo(out);
-        out.writeInt(failures.size());
-        for (final Map.Entry<String, String> failure : failures.entrySet())
-        {
-            out.writeUTF(failure.getKey());
-            out.writeUTF(failure.getValue());
-        }
+        CatalogCodec.writeMap(out, failures, DataOutput::writeUTF, DataOutput::writeUTF);
         for (int node = 0; node < drainRevisions.length; node++)
         {
             out.writeLong(drainRevisions[node]);
@@ -491,37 +486,9 @@ public final class Catalog
         }
         if (isExtended)
         {
-            writeExtension(out);
-        }
-    }
-
-    private void writeExtension(final DataOutput out) throws IOException
-    {
-        CatalogCodec.writeList(out, zones.reports(), CatalogCodec::writeLocate);
-        out.writeInt(alterations.size());
-        for (final Map.Entry<Integer, Long> alteration : alterations.entrySet())
-        {
-            out.writeInt(alteration.getKey());
-            out.writeLong(alteration.getValue());
-        }
-        out.writeInt(recoveries.size());
-        for (final Map.Entry<Integer, Recovery> recovery : recoveries.entrySet())
-        {
-            out.writeInt(recovery.getKey());
-            RecoveryCodec.write(out, recovery.getValue());
-        }
-    }
-
-    private void readExtension(final DataInput in) throws IOException
-    {
-        CatalogCodec.readList(in, CatalogCodec::readLocate).forEach(this::update);
-        for (int remaining = in.readInt(); remaining > 0; remaining--)
-        {
-            alterations.put(in.readInt(), in.readLong());
-        }
-        for (int remaining = in.readInt(); remaining > 0; remaining--)
-        {
-            recoveries.put(in.readInt(), RecoveryCodec.read(in));
+            CatalogCodec.writeList(out, zones.reports(), CatalogCodec::writeLocate);
+            CatalogCodec.writeMap(out, alterations, DataOutput::writeInt, DataOutput::writeLong);
+            CatalogCodec.writeMap(out, recoveries, DataOutput::writeInt, RecoveryCodec::write);
         }
     }
 
@@ -543,11 +510,7 @@ public final class Catalog
         digest = 0;
         CatalogCodec.readList(in, CatalogCodec::readEntry).forEach(this::put);
         dropped.readFrom(in);
-        failures.clear();
-        for (int remaining = in.readInt(); remaining > 0; remaining--)
-        {
-            failures.put(in.readUTF(), in.readUTF());
-        }
+        CatalogCodec.readMap(in, failures, DataInput::readUTF, DataInput::readUTF);
         for (int node = 0; node < drainRevisions.length; node++)
         {
             drainRevisions[node] = in.readLong();
@@ -559,7 +522,9 @@ public final class Catalog
         isExtended = format == FORMAT;
         if (isExtended)
         {
-            readExtension(in);
+            CatalogCodec.readList(in, CatalogCodec::readLocate).forEach(this::update);
+            CatalogCodec.readMap(in, alterations, DataInput::readInt, DataInput::readLong);
+            CatalogCodec.readMap(in, recoveries, DataInput::readInt, RecoveryCodec::read);
         }
         revision = snapshotRevision;
     }

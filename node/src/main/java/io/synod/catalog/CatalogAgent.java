@@ -11,22 +11,19 @@ import io.synod.Consistency;
 import io.synod.protocol.MemberSet;
 
 /**
- * Carries out the catalog on one node: opens and deletes replicas, moves the logs that the node leads, and places logs
- * while the node leads the catalog. It only reads what replicas have published, so idle logs stay asleep. One thread
- * calls {@link #work}.
+ * Makes one node follow the catalog: opens and deletes replicas, moves the logs that the node leads, and places logs
+ * while the node leads the catalog. It checks a log when the log's entry changes, and all logs in a periodic
+ * <i>sweep</i>. It only reads what replicas have published, so idle logs stay asleep. One thread calls {@link #work}.
  */
 public final class CatalogAgent
 {
     private static final int MAX_UPDATES = 128;
     private static final long SWEEP_NS = 1_000_000_000L;
 
-    /**
-     * With hundreds of logs, the sweep interval grows by this much per log, up to a limit, so that an idle node stays
-     * idle.
-     */
+    /** The sweep interval grows by this much per log, up to a limit, so that an idle node stays idle. */
     private static final long SWEEP_PER_LOG_NS = 4_000_000L;
     private static final long MAX_SWEEP_NS = 5_000_000_000L;
-    /** A founder that has lost its directory is refused by the existing catalog well within this time. */
+    /** An existing catalog refuses a founder (initial voter) that has lost its directory well within this time. */
     private static final long REFUSAL_NS = 1_000_000_000L;
     private static final long RETRY_NS = 100_000_000L;
     private static final long SHORTEST_WAIT_NS = 1_000_000L;
@@ -42,7 +39,7 @@ public final class CatalogAgent
     private final Repairer repairer;
     private final Recoverer recoverer;
     private final Removals removals = new Removals();
-    private final NodeLiveness presence = new NodeLiveness();
+    private final NodeLiveness liveness = new NodeLiveness();
     /** The logs that must be checked before the next sweep. */
     private final Set<Integer> pending = new TreeSet<>();
     private volatile Catalog local = new Catalog();
@@ -58,10 +55,7 @@ public final class CatalogAgent
     private volatile boolean isUnformed;
     private boolean wasFounding;
     private long foundingSinceNs;
-    /**
-     * The maximum number of updates per command. It shrinks after a failure, because {@code limits.maxCommandLength}
-     * may be small.
-     */
+    /** The most updates per command. Shrinks after a failure, because {@code limits.maxCommandLength} may be small. */
     private int batchLimit = MAX_UPDATES;
     /** The revision that includes this node's last updates. */
     private long updatedRevision;
@@ -70,7 +64,7 @@ public final class CatalogAgent
     private long changedNs;
     private long sweptNs;
     private long sweepNs = SWEEP_NS;
-    private long quietUntilNs;
+    private long nextSendNs;
 
     /** {@code wake} makes the caller call {@link #work} soon; any thread may run it. */
     public CatalogAgent(
@@ -92,7 +86,7 @@ public final class CatalogAgent
         mover = new Mover(nodeId, replicas);
         changedNs = nowNs;
         sweptNs = nowNs - SWEEP_NS;
-        quietUntilNs = nowNs;
+        nextSendNs = nowNs;
     }
 
     /** Returns the state machine for a replica of the catalog that this node is opening. For any thread. */
@@ -116,8 +110,9 @@ public final class CatalogAgent
     public boolean mayRemove(final int node)
     {
         // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
-        final Replicas.Local own = replicas.replica(Catalog.ID);
-        return (isUnformed && isFounding(own)) || removals.mayRemove(node, replicas.nodes().membership().epoch());
+        final Replicas.Local catalogReplica = replicas.replica(Catalog.ID);
+        return (isUnformed && isFounding(catalogReplica)) ||
+            removals.mayRemove(node, replicas.nodes().membership().epoch());
     }
 
     private static boolean isFounding(final Replicas.Local replica)
@@ -134,25 +129,25 @@ public final class CatalogAgent
     public long work(final long nowNs)
     {
         final Replicas.Local nodes = replicas.nodes();
-        final Replicas.Local own = replicas.replica(Catalog.ID);
+        final Replicas.Local catalogReplica = replicas.replica(Catalog.ID);
         foundingSinceNs = wasFounding ? foundingSinceNs : nowNs;
-        wasFounding = isFounding(own);
+        wasFounding = isFounding(catalogReplica);
         isUnformed = wasFounding && nowNs - foundingSinceNs >= REFUSAL_NS;
         takeResponse(nowNs);
-        start.work(nodes.membership(), own, nowNs);
-        if (own == null || own.isBusy() || !own.isAdmitted())
+        start.work(nodes.membership(), catalogReplica, nowNs);
+        if (catalogReplica == null || catalogReplica.isBusy() || !catalogReplica.isAdmitted())
         {
-            awaitCatalog(own, nowNs);
+            awaitCatalog(catalogReplica, nowNs);
             return waitNs(nowNs);
         }
-        presence.update(own.heard(), nowNs);
-        if (own.isLeader() && !wasLeader)
+        liveness.update(catalogReplica.heard(), nowNs);
+        if (catalogReplica.isLeader() && !wasLeader)
         {
             // A node may be removed as soon as it is a learner of the catalog, so an old entry must not promote it.
             isRevisionKnown = false;
             isAsking = false;
         }
-        wasLeader = own.isLeader();
+        wasLeader = catalogReplica.isLeader();
         final Catalog catalog = local;
         final long revision = catalog.takeChanged(pending);
         if (!isRevisionKnown || revision < leastRevision)
@@ -163,28 +158,28 @@ public final class CatalogAgent
             return waitNs(nowNs);
         }
         leastRevision = revision;
-        noteChanges(catalog, revision, nowNs);
-        follow(catalog, nodes, own, revision >= updatedRevision && maySend(nowNs), nowNs);
+        scheduleChecks(catalog, revision, nowNs);
+        follow(catalog, nodes, catalogReplica, revision >= updatedRevision && maySend(nowNs), nowNs);
         return pending.isEmpty() ? LONGEST_WAIT_NS : waitNs(nowNs);
     }
 
-    /** Replicas announce nothing, so the agent polls: quickly after a change, and less often as time passes. */
+    /** Replicas do not signal changes, so the agent polls: quickly after a change, and less often as time passes. */
     private long waitNs(final long nowNs)
     {
         return Math.max(SHORTEST_WAIT_NS, Math.min(LONGEST_WAIT_NS, (nowNs - changedNs) / 16));
     }
 
-    private void awaitCatalog(final Replicas.Local own, final long nowNs)
+    private void awaitCatalog(final Replicas.Local catalogReplica, final long nowNs)
     {
         removals.suspend();
-        if (isWaiting(own) && own.isJoining() && maySend(nowNs))
+        if (isWaiting(catalogReplica) && catalogReplica.isJoining() && maySend(nowNs))
         {
-            quietUntilNs = nowNs + RETRY_NS;
+            nextSendNs = nowNs + RETRY_NS;
             submit(List.of(new Update.Apply(Catalog.ID, nodeId, true, true)));
         }
     }
 
-    private void noteChanges(final Catalog catalog, final long revision, final long nowNs)
+    private void scheduleChecks(final Catalog catalog, final long revision, final long nowNs)
     {
         if (revision != seenRevision)
         {
@@ -205,11 +200,11 @@ public final class CatalogAgent
         }
     }
 
-    /** Updates are derived from the state, so those that cannot be sent now are found again later. */
+    /** Checks the pending logs. Updates are derived from the state, so any that are not sent now are found again. */
     private void follow(
         final Catalog catalog,
         final Replicas.Local nodes,
-        final Replicas.Local own,
+        final Replicas.Local catalogReplica,
         final boolean maySend,
         final long nowNs)
     {
@@ -219,24 +214,24 @@ public final class CatalogAgent
             removals.work(catalog, nodes.membership(), updates, nowNs);
             reportSite(catalog, updates);
         }
-        if (maySend && own.isLeader() && isPlanDue)
+        if (maySend && catalogReplica.isLeader() && isPlanDue)
         {
             isPlanDue = false;
             removals.expire(catalog, nodes.membership(), updates, nowNs);
-            new Planner(catalog, nodes.membership(), nodes.heard(), presence.recent()).plan(updates, MAX_UPDATES / 2);
+            new Planner(catalog, nodes.membership(), nodes.heard(), liveness.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
         // A node that has just started has not heard from all other nodes yet.
-        final boolean mayConclude = own.isLeader() && MemberSet.contains(presence.steady(), nodeId);
+        final boolean mayConclude = catalogReplica.isLeader() && MemberSet.contains(liveness.steady(), nodeId);
         pending.removeIf(id ->
         {
             final CatalogEntry entry = catalog.entry(id);
             final Recovery recovery = catalog.recovery(id);
             if (entry != null && mayConclude)
             {
-                Recoverer.conclude(entry, recovery, nodes.heard() | presence.recent(), updates);
+                Recoverer.conclude(entry, recovery, nodes.heard() | liveness.recent(), updates);
             }
-            return !look(catalog, id, updates, nowNs) && !recovery.inquiry().isOpen();
+            return !checkLog(catalog, id, updates, nowNs) && !recovery.inquiry().isOpen();
         });
         if (maySend && !updates.isEmpty())
         {
@@ -258,7 +253,7 @@ public final class CatalogAgent
     }
 
     /** Returns whether the log must be checked again soon. */
-    private boolean look(final Catalog catalog, final int id, final List<Update> updates, final long nowNs)
+    private boolean checkLog(final Catalog catalog, final int id, final List<Update> updates, final long nowNs)
     {
         final Replicas.Local replica = replicas.replica(id);
         if (replica != null && replica.isBusy())
@@ -290,13 +285,13 @@ public final class CatalogAgent
             replicas.alter(entry);
         }
         final boolean isMoving = replica != null && (replica.isLeader() ?
-            mover.move(entry, replica, catalog.zones(), presence.steady(), updates, nowNs) : !entry.isSettled());
+            mover.move(entry, replica, catalog.zones(), liveness.steady(), updates, nowNs) : !entry.isSettled());
         return isUnsafe || isKeeping || isMoving;
     }
 
     private boolean maySend(final long nowNs)
     {
-        return request == null && nowNs - quietUntilNs >= 0;
+        return request == null && nowNs - nextSendNs >= 0;
     }
 
     private void askRevision(final long nowNs)
@@ -334,7 +329,7 @@ public final class CatalogAgent
         {
             removals.onFailed();
             isPlanDue = true;
-            quietUntilNs = nowNs + RETRY_NS;
+            nextSendNs = nowNs + RETRY_NS;
             return;
         }
         start.onExists();

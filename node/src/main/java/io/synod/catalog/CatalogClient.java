@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -19,10 +20,10 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.support.Names;
 
-/** The requests of applications to the catalog. Every command can be repeated safely. Thread-safe; never blocks. */
+/** Sends applications' requests to the catalog. Every command can be repeated safely. Thread-safe; never blocks. */
 public final class CatalogClient
 {
-    /** Further creations wait here, so that their queries do not crowd out lookups. */
+    /** The maximum number of creations in flight. Others wait, so that their queries do not crowd out lookups. */
     private static final int MAX_CREATING = 32;
 
     private final CatalogLink link;
@@ -60,8 +61,8 @@ public final class CatalogClient
     }
 
     /**
-     * Queues a creation, or completes one if {@code turn} is null. Loops instead of recursing, because creations can
-     * fail immediately.
+     * Starts as many waiting creations as the limit allows. {@code turn} is a creation to queue, or null if a creation
+     * has ended. Loops instead of recursing, because creations can fail immediately.
      */
     private void startCreations(final CompletableFuture<Void> turn)
     {
@@ -100,26 +101,33 @@ public final class CatalogClient
     /** Looks up a log for use. It must not be used before it is formed, because its creation can still start over. */
     public CompletableFuture<CatalogEntry> awaitCreation(final String name)
     {
-        final CompletableFuture<CatalogEntry> formed = new CompletableFuture<>();
-        askUntilFormed(new Request.Find(LogNames.check(name), true), formed);
-        return formed;
+        return await(new Request.Find(LogNames.check(name), true), name, answer -> answer.entries().get(0));
     }
 
-    private void askUntilFormed(final Request.Find find, final CompletableFuture<CatalogEntry> formed)
+    /** Repeats a query about a log until its answer is no longer early, or the caller completes the future. */
+    <T> CompletableFuture<T> await(final Request query, final String name, final Function<Answer, T> mapper)
     {
-        final CompletableFuture<Answer> unused = ask(find).whenComplete((answer, failure) ->
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        repeat(query, name, mapper, result);
+        return result;
+    }
+
+    private <T> void repeat(
+        final Request query, final String name, final Function<Answer, T> mapper, final CompletableFuture<T> result)
+    {
+        final CompletableFuture<Answer> unused = ask(query).whenComplete((answer, failure) ->
         {
             if (failure != null || answer.status() != Status.OK)
             {
-                formed.completeExceptionally(failure != null ? failure : failure(answer, find.name()));
+                result.completeExceptionally(failure != null ? failure : failure(answer, name));
             }
-            else if (!answer.entries().get(0).isCreating())
+            else if (!query.isEarly(answer))
             {
-                formed.complete(answer.entries().get(0));
+                result.complete(mapper.apply(answer));
             }
-            else if (!formed.isDone())
+            else if (!result.isDone())
             {
-                askUntilFormed(find, formed);
+                repeat(query, name, mapper, result);
             }
         });
     }
@@ -166,7 +174,7 @@ public final class CatalogClient
             alter(name, current -> current.equals(options) ? current : change.apply(current));
     }
 
-    /** Returns the requests for logs that have lost their majority. */
+    /** Returns the client for recovering logs that have lost their majority. */
     public RecoveryClient recoveries()
     {
         return new RecoveryClient(this, tokens);
@@ -180,10 +188,7 @@ public final class CatalogClient
             final CatalogEntry entry = found.orElseThrow(() -> missing(name));
             return submit(new Request.Drop(name, entry.token())).thenApply(answer ->
             {
-                if (answer.status() != Status.OK)
-                {
-                    throw failure(answer, name);
-                }
+                requireOk(answer, name);
                 return entry;
             });
         });
@@ -202,17 +207,14 @@ public final class CatalogClient
     {
         return ask(new Request.Page(prefix, after)).thenCompose(answer ->
         {
-            if (answer.status() != Status.OK)
-            {
-                throw failure(answer, prefix);
-            }
+            requireOk(answer, prefix);
             entries.addAll(answer.entries());
             return answer.text().isEmpty() ?
                 CompletableFuture.completedFuture(entries) : listAfter(prefix, answer.text(), entries);
         });
     }
 
-    CompletableFuture<Answer> ask(final Request query)
+    private CompletableFuture<Answer> ask(final Request query)
     {
         return link.query(CatalogCodec.encode(query), Consistency.LINEARIZABLE).thenApply(CatalogCodec::decodeAnswer);
     }
@@ -223,7 +225,10 @@ public final class CatalogClient
         return ask(new Request.Upgraded()).thenApply(answer -> answer.status() == Status.OK);
     }
 
-    /** The client must check for the upgrade: a leader of 0.1.0 would append a command that only others apply. */
+    /**
+     * Submits a command, after checking that all members are upgraded if the command needs that. A leader of 0.1.0
+     * would append the command, and only the newer members would apply it.
+     */
     CompletableFuture<Answer> submit(final Request command)
     {
         return !command.needsUpgrade() ? send(command) : isUpgraded().thenCompose(isUpgraded ->
@@ -246,6 +251,14 @@ public final class CatalogClient
     private static boolean isLost(final Throwable thrown)
     {
         return Causes.hasReason(thrown, Reason.UNKNOWN_OUTCOME) || Causes.hasReason(thrown, Reason.RESULT_LOST);
+    }
+
+    private static void requireOk(final Answer answer, final String name)
+    {
+        if (answer.status() != Status.OK)
+        {
+            throw failure(answer, name);
+        }
     }
 
     private static SynodException missing(final String name)

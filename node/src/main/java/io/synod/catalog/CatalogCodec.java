@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 import io.synod.LogOptions;
 import io.synod.protocol.Ballot;
@@ -19,7 +20,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.keys.Grants;
 
-/** The bytes of the catalog's requests, answers and entries. Commands are stored, so their encoding never changes. */
+/** Encodes the catalog's requests, answers and entries. Commands are stored, so their encoding never changes. */
 final class CatalogCodec
 {
     private static final int CREATE = 1;
@@ -101,7 +102,7 @@ final class CatalogCodec
         }
     }
 
-    private static <T> byte[] bytesOf(final T value, final Writer<T> writer)
+    static <T> byte[] bytesOf(final T value, final Writer<T> writer)
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try
@@ -388,5 +389,27 @@ final class CatalogCodec
             values.add(reader.read(in));
         }
         return values;
+    }
+
+    static <K, V> void writeMap(
+        final DataOutput out, final Map<K, V> map, final Writer<K> keys, final Writer<V> values) throws IOException
+    {
+        out.writeInt(map.size());
+        for (final Map.Entry<K, V> entry : map.entrySet())
+        {
+            keys.write(out, entry.getKey());
+            values.write(out, entry.getValue());
+        }
+    }
+
+    /** Replaces the contents of {@code map}. */
+    static <K, V> void readMap(
+        final DataInput in, final Map<K, V> map, final Reader<K> keys, final Reader<V> values) throws IOException
+    {
+        map.clear();
+        for (int remaining = in.readInt(); remaining > 0; remaining--)
+        {
+            map.put(keys.read(in), values.read(in));
+        }
     }
 }

@@ -11,8 +11,8 @@ import io.synod.protocol.MemberSet;
 /**
  * What the catalog knows about one log.
  *
- * @param token      a random number from the client that created the log. Unlike the id, it survives a restarted
- *                   creation.
+ * @param token a random number from the client that created the log. Unlike the id, it survives a creation that starts
+ *     over.
  * @param revision   the sequence of the command that last changed this entry.
  * @param wanted     where the log should be.
  * @param actual     the newest membership that a leader of the log has reported.

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.catalog;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 import org.agrona.DirectBuffer;
@@ -52,10 +49,7 @@ public final class CatalogMachine implements ReplicatedStateMachine
     {
         final Request request = decode(query.buffer(), query.offset(), query.length());
         final Answer answer = ask(request);
-        final boolean isEarly = request instanceof Request.Await await ? await.isEarly(answer) :
-            request instanceof Request.Find find && find.awaitsCreation() &&
-            answer.status() == Status.OK && answer.entries().get(0).isCreating();
-        if (!isEarly || !query.waitForChange())
+        if (request == null || !request.isEarly(answer) || !query.waitForChange())
         {
             send(answer, reply);
         }
@@ -92,7 +86,7 @@ public final class CatalogMachine implements ReplicatedStateMachine
         if (request instanceof Request.Dropped dropped)
         {
             return new Answer(Status.OK, catalog.revision(), "", List.of(),
-                dropped.ids().stream().filter(catalog::isDropped).toList());
+                dropped.ids().stream().filter(catalog::isDropped).toList(), Recovery.NONE);
         }
         return request instanceof Request.Refused refused ?
             answer(Status.NOT_PERMITTED, refused.cause(), List.of()) : answer(Status.MALFORMED, "", List.of());
@@ -105,7 +99,7 @@ public final class CatalogMachine implements ReplicatedStateMachine
 
     private Answer answer(final Status status, final String text, final List<CatalogEntry> entries)
     {
-        return new Answer(status, catalog.revision(), text, entries, List.of());
+        return new Answer(status, catalog.revision(), text, entries, List.of(), Recovery.NONE);
     }
 
     /** Returns null if the bytes are not a request. */
@@ -137,16 +131,8 @@ public final class CatalogMachine implements ReplicatedStateMachine
     @Override
     public Snapshot snapshot()
     {
-        final ByteArrayOutputStream copy = new ByteArrayOutputStream();
-        try
-        {
-            catalog.writeTo(new DataOutputStream(copy));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        return copy::writeTo;
+        final byte[] copy = CatalogCodec.bytesOf(catalog, (out, state) -> state.writeTo(out));
+        return out -> out.write(copy);
     }
 
     @Override

@@ -16,18 +16,11 @@ import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * What a client with credentials may ask of the catalog. It sees only the logs that its grants name, and needs
- * the right {@code administer} on a log to change it. Only members, which are not checked, send updates.
+ * Checks what a client with credentials may ask of the catalog. The client sees only the logs that its grants name, and
+ * needs the right {@code administer} on a log to change it. Only members, which are not checked, send updates.
  */
-final class CatalogRights implements StateLimit
+record CatalogRights(IntConsumer clusterVersions) implements StateLimit
 {
-    private final IntConsumer clusterVersions;
-
-    CatalogRights(final IntConsumer clusterVersions)
-    {
-        this.clusterVersions = clusterVersions;
-    }
-
     @Override
     public void onClusterVersion(final int version)
     {
@@ -54,21 +47,9 @@ final class CatalogRights implements StateLimit
     /** Returns the request, a restricted one, or a refusal. The request is null if it is malformed. */
     static Request allowed(final Caller caller, final Request request)
     {
-        if (request instanceof Request.Create create)
+        if (request instanceof Request.Administration administration)
         {
-            return toChange(caller, request, create.name());
-        }
-        if (request instanceof Request.Drop drop)
-        {
-            return toChange(caller, request, drop.name());
-        }
-        if (request instanceof Request.OfRecovery recovery)
-        {
-            return toChange(caller, request, recovery.name());
-        }
-        if (request instanceof Request.Alter alter)
-        {
-            return toChange(caller, request, alter.name());
+            return toChange(caller, request, administration.name());
         }
         if (request instanceof Request.Find find)
         {
@@ -88,7 +69,7 @@ final class CatalogRights implements StateLimit
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 
-    /** The member passes either the text of the grants, or one prefix of log names, which has no '='. */
+    /** Whether the caller's prefix is the text of its grants, and not a prefix of log names, which has no '='. */
     private static boolean hasGrants(final Caller caller)
     {
         return caller.prefix().indexOf('=') >= 0;
@@ -123,7 +104,7 @@ final class CatalogRights implements StateLimit
             "dropping logs needs: create credentials with --may administer");
     }
 
-    /** The name goes into the audit log. */
+    /** Makes a name safe for the audit log. */
     private static String shown(final String name)
     {
         return LogNames.printable(name, NamedLogs.MAX_NAME_LENGTH);

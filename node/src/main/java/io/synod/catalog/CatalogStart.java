@@ -4,13 +4,13 @@ package io.synod.catalog;
 import io.synod.protocol.MemberSet;
 
 /**
- * Opens this node's replica of the catalog. All voters of log 0 found it together, so a second catalog cannot form
- * while any of them has the first. Every other node joins it.
+ * Opens this node's replica of the catalog. All voters of log 0 are its founders, and must form it together, so a
+ * second catalog cannot form while any of them has the first. Every other node joins it.
  */
 final class CatalogStart
 {
-    /** How long an unadmitted replica keeps its plan before it is reopened with a different one. */
-    private static final long PATIENCE_NS = 2_000_000_000L;
+    /** The minimum time before a replica that is not admitted is reopened, to join or with other founders. */
+    private static final long REOPEN_INTERVAL_NS = 2_000_000_000L;
 
     private final int nodeId;
     private final Replicas replicas;
@@ -27,7 +27,7 @@ final class CatalogStart
         this.repairer = repairer;
     }
 
-    /** The catalog has responded. */
+    /** Called when the catalog has responded, which proves that it exists. */
     void onExists()
     {
         isKnownToExist = true;
@@ -61,7 +61,7 @@ final class CatalogStart
             replicas.ids().stream().anyMatch(id -> id != Catalog.ID);
         final boolean isAsPlanned = local != null && !hasFailed && local.isJoining() == isJoining &&
             (isJoining || local.founders() == nodes.voters());
-        if (isAsPlanned || (hasOpened && nowNs - openedNs < PATIENCE_NS))
+        if (isAsPlanned || (hasOpened && nowNs - openedNs < REOPEN_INTERVAL_NS))
         {
             return;
         }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** A set of ids as ranges. The ids of dropped logs need at most one range more than there are logs. */
 final class IdRanges
 {
-    /** From the first id of each range to its exclusive limit. */
+    /** Maps the first id of each range to its exclusive limit. */
     private final TreeMap<Integer, Integer> limits = new TreeMap<>();
 
     /** Adds an id that is not in the set. */
@@ -29,20 +29,11 @@ final class IdRanges
 
     void writeTo(final DataOutput out) throws IOException
     {
-        out.writeInt(limits.size());
-        for (final Map.Entry<Integer, Integer> range : limits.entrySet())
-        {
-            out.writeInt(range.getKey());
-            out.writeInt(range.getValue());
-        }
+        CatalogCodec.writeMap(out, limits, DataOutput::writeInt, DataOutput::writeInt);
     }
 
     void readFrom(final DataInput in) throws IOException
     {
-        limits.clear();
-        for (int remaining = in.readInt(); remaining > 0; remaining--)
-        {
-            limits.put(in.readInt(), in.readInt());
-        }
+        CatalogCodec.readMap(in, limits, DataInput::readInt, DataInput::readInt);
     }
 }

@@ -79,7 +79,7 @@ public record ImportSource(int uploadId, long length, long through)
         return log.name().endsWith(SUFFIX) && log.options().property(UPLOAD).isPresent();
     }
 
-    /** Whether the result of looking up the {@link #uploadName} is this source. */
+    /** Whether the log that was found under the {@link #uploadName} is this source's upload. */
     public boolean is(final Optional<LogInfo> found)
     {
         return found.filter(log -> log.id() == uploadId && isUpload(log)).isPresent();

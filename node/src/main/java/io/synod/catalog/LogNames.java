@@ -15,11 +15,7 @@ public final class LogNames
     {
     }
 
-    /**
-     * Returns the name if a log can have it.
-     *
-     * @throws IllegalArgumentException otherwise.
-     */
+    /** Returns the name if a log can have it, and otherwise throws {@link IllegalArgumentException}. */
     public static String check(final String name)
     {
         if (!Names.isPath(Objects.requireNonNull(name, "name must not be null"), NamedLogs.MAX_NAME_LENGTH))

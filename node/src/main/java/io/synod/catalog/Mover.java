@@ -49,7 +49,7 @@ final class Mover
         handOvers.values().removeIf(attempt -> nowNs - attempt.timeNs() >= FORGET_NS);
     }
 
-    /** Takes the next step for a log that this node leads. Returns whether the log must be checked again soon. */
+    /** Starts the next change of a log that this node leads. Returns whether the log must be checked again soon. */
     boolean move(
         final CatalogEntry entry,
         final Replicas.Local local,
@@ -96,7 +96,7 @@ final class Mover
         return MemberSet.contains(preferred, nodeId) ? nodeId : MemberSet.first(preferred);
     }
 
-    /** Tries every change that leads towards the placement. The first one that the log accepts ends the epoch. */
+    /** Tries every change towards the placement. The first that the log accepts ends the epoch, so the rest fail. */
     private void change(final CatalogEntry entry, final Replicas.Local local, final long nowNs)
     {
         final Placement wanted = entry.wanted();
@@ -134,7 +134,7 @@ final class Mover
         }
     }
 
-    /** Doubles the wait after each attempt at the same goal, and paces the attempts of all logs. */
+    /** Whether to try now. The wait doubles after each attempt at one goal, and all logs share a rate limit. */
     private boolean mayTry(
         final Map<Integer, Attempt> attempts, final int id, final long goal, final long firstWaitNs, final long nowNs)
     {

@@ -18,7 +18,7 @@ final class Planner
     private final long eligible;
     /** The eligible nodes that are running and follow the catalog. */
     private final long available;
-    /** The available nodes whose zone is known. Only they get replicas that could stay where they are. */
+    /** The available nodes whose zone is known. Moves that only improve a placement go only to these nodes. */
     private final long located;
     /** The eligible nodes that are running, but may still be copying the catalog. */
     private final long running;
@@ -48,11 +48,11 @@ final class Planner
     /** Adds at most {@code limit} placements: first those that are needed, and then those that even out the load. */
     void plan(final List<Update> updates, final int limit)
     {
-        final CatalogEntry own = entries.get(0);
+        final CatalogEntry catalogEntry = entries.get(0);
         final Placement everywhere = new Placement(eligible, nodes.members() & ~eligible, MemberSet.NOBODY);
-        if (eligible != MemberSet.EMPTY && !everywhere.equals(own.wanted()))
+        if (eligible != MemberSet.EMPTY && !everywhere.equals(catalogEntry.wanted()))
         {
-            updates.add(new Update.Place(own.id(), own.revision(), everywhere));
+            updates.add(new Update.Place(catalogEntry.id(), catalogEntry.revision(), everywhere));
         }
         final int before = updates.size();
         // New logs come first, because clients are waiting for them.
@@ -103,8 +103,8 @@ final class Planner
     private long repaired(final CatalogEntry entry)
     {
         final long kept = entry.wanted().voters() & nodes.members() & ~draining;
-        final long holders = entry.actual().voters() & nodes.members() & ~draining;
-        final long filled = fill(entry, fill(entry, kept, holders), available);
+        final long currentVoters = entry.actual().voters() & nodes.members() & ~draining;
+        final long filled = fill(entry, fill(entry, kept, currentVoters), available);
         return trimmed(entry, kept == entry.wanted().voters() ? filled : fill(entry, filled, running));
     }
 
@@ -165,7 +165,7 @@ final class Planner
             return voters;
         }
         final int crowded = least(replicas, -1, zones.mostCrowded(movable, voters), entry);
-        final long emptier = zones.below(zones.crowd(crowded, voters) - 1, others, voters);
+        final long emptier = zones.below(zones.countInZone(crowded, voters) - 1, others, voters);
         if (emptier != MemberSet.EMPTY)
         {
             return fill(entry, MemberSet.without(voters, crowded), emptier);
@@ -174,7 +174,7 @@ final class Planner
         {
             final int from = least(replicas, -1, left, entry);
             final long staying = MemberSet.without(voters, from);
-            final long targets = zones.below(zones.crowd(from, voters), others, staying);
+            final long targets = zones.below(zones.countInZone(from, voters), others, staying);
             final int to = least(replicas, 1, pinnedOr(targets, entry), entry);
             if (to != MemberSet.NOBODY && (MemberSet.contains(pinned(entry), to) || replicas[from] - replicas[to] > 1))
             {

@@ -15,7 +15,7 @@ final class Recoverer
 {
     private static final int MAX_CAUSE_LENGTH = 300;
 
-    /** The reading of a replica's files for one inquiry. */
+    /** A read of a replica's files, started for one inquiry. */
     private record Inspection(long round, CompletableFuture<Salvage.Contents> contents)
     {
     }
@@ -73,7 +73,8 @@ final class Recoverer
         }
         if (isObsolete && local.fault() == null)
         {
-            // The old replicas must not decide more, but one of them is needed if the survivor fails too.
+            // The old replicas must not decide more commands, but are kept: one of them is needed if the survivor fails
+            // too.
             salvage.stop(entry.id(), "the log is being recovered from member " + order.survivor() + ". If that " +
                 "member is lost too, run 'synod log recover " + entry.name() + "' again");
         }
@@ -86,9 +87,9 @@ final class Recoverer
     }
 
     /**
-     * A replica that cannot open has no known epoch, but may hold commands that the survivor lacked, so it must not be
-     * deleted like a replica that has moved away. A replica that failed while joining must not replace a directory that
-     * was set aside earlier.
+     * Whether a failed replica may be from before the recovery. A replica that cannot open has no known epoch, but may
+     * contain commands that the survivor lacked, so it must not be deleted like a replica that has moved away. A
+     * replica that failed while joining must not replace a directory that was set aside earlier.
      */
     private boolean mayBeObsolete(final CatalogEntry entry, final Recovery recovery, final Replicas.Local local)
     {
@@ -117,7 +118,7 @@ final class Recoverer
         }
     }
 
-    /** Reading a whole journal is slow, and unnecessary while the replica is empty or is in contact with a majority. */
+    /** Reads the replica's files. That is slow, so it is skipped if the replica is empty or hears a majority. */
     private CompletableFuture<Salvage.Contents> inspect(final int id, final Replicas.Local local)
     {
         final boolean isNeedless = local != null && local.fault() == null && (!local.isAdmitted() ||

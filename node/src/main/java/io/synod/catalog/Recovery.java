@@ -10,8 +10,9 @@ import io.synod.LogSurvivors;
 import io.synod.protocol.MemberSet;
 
 /**
- * What the catalog records about the recovery of one log: the last inquiry into its replicas, and the last order to
- * continue it. The state machine calls these methods, so their results must never change.
+ * What the catalog records about the recovery of a log that has lost its majority: the last <i>inquiry</i>, which asks
+ * each node what its replica contains, and the last <i>order</i> to continue the log from one survivor. The state
+ * machine calls these methods, so their results must never change.
  *
  * @param inquiry {@link Inquiry#NONE} before the first inquiry, and after an order.
  */
@@ -21,7 +22,7 @@ record Recovery(Inquiry inquiry, Order order)
 
     /**
      * @param round  the revision at which the inquiry began.
-     * @param epoch  the log's recorded membership at that time.
+     * @param epoch the epoch of the log's recorded membership at that time.
      * @param isOpen whether a running node has yet to respond.
      */
     record Inquiry(long round, int epoch, boolean isOpen, List<ReplicaReport> findings)
@@ -57,7 +58,7 @@ record Recovery(Inquiry inquiry, Order order)
         return membership.epoch() > 0 && membership.epoch() < order.firstEpoch();
     }
 
-    /** A stopped replica counts toward the majority, because a restart restores its vote without any loss. */
+    /** Whether the inquiry found a majority. That includes stopped replicas, because a restart restores their votes. */
     boolean hasMajority(final CatalogEntry entry)
     {
         LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();
@@ -109,7 +110,10 @@ record Recovery(Inquiry inquiry, Order order)
             .anyMatch(finding -> finding.node() == request.survivor() && finding.replica().isUsable());
     }
 
-    /** A leader changes only the recorded membership, so no old replica gets more than one epoch beyond it. */
+    /**
+     * Records the order. Its first epoch is above that of every old replica: a leader changes only the recorded
+     * membership, so no replica gets more than one epoch beyond it.
+     */
     Recovery ordered(final Request.Recover request, final CatalogEntry entry)
     {
         final int highest = inquiry.findings().stream().mapToInt(finding -> finding.membership().epoch())
@@ -118,8 +122,8 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /**
-     * Ranks the replicas. One that lacks a command which another knows to be decided comes last, whichever leader it
-     * has followed: it was still catching up, or is damaged.
+     * Ranks the replicas. A replica that lacks a command which another replica knows to be decided comes last,
+     * whichever leader it has followed: it was still catching up, or is damaged.
      */
     LogSurvivors survivors(final CatalogEntry entry)
     {

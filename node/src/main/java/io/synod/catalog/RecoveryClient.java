@@ -9,10 +9,10 @@ import io.synod.LogSurvivors;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** An operator's requests for the {@link Recovery} of a log. Thread-safe; never blocks. */
+/** Sends an operator's requests for the {@link Recovery} of a log. Thread-safe; never blocks. */
 public final class RecoveryClient
 {
-    /** The property with which the module {@code partitions} marks its senders. */
+    /** The property with which the module {@code partitions} marks logs that send messages to other logs. */
     private static final String OUTBOX = "outbox";
 
     private final CatalogClient catalog;
@@ -102,7 +102,7 @@ public final class RecoveryClient
         return answer.entries().get(0);
     }
 
-    /** If another client's recovery order has consumed the inquiry, this starts a new one. */
+    /** Starts an inquiry and waits for its end. Starts again if another client's recovery order has consumed it. */
     private CompletableFuture<Answer> examine(final String name)
     {
         return catalog.submit(new Request.Examine(LogNames.check(name)))
@@ -114,27 +114,6 @@ public final class RecoveryClient
 
     private CompletableFuture<Answer> await(final Request.Await query)
     {
-        final CompletableFuture<Answer> result = new CompletableFuture<>();
-        ask(query, result);
-        return result;
-    }
-
-    private void ask(final Request.Await query, final CompletableFuture<Answer> result)
-    {
-        final CompletableFuture<Answer> unused = catalog.ask(query).whenComplete((answer, failure) ->
-        {
-            if (failure != null || answer.status() != Status.OK)
-            {
-                result.completeExceptionally(failure != null ? failure : CatalogClient.failure(answer, query.name()));
-            }
-            else if (query.isEarly(answer))
-            {
-                ask(query, result);
-            }
-            else
-            {
-                result.complete(answer);
-            }
-        });
+        return catalog.await(query, query.name(), answer -> answer);
     }
 }

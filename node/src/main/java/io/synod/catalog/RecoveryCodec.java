@@ -8,7 +8,7 @@ import java.util.List;
 
 import io.synod.LogSurvivors.State;
 
-/** The bytes of the requests, updates and records of a {@link Recovery}, for the {@link CatalogCodec}. */
+/** Encodes and decodes the requests, updates and records of a {@link Recovery}, for the {@link CatalogCodec}. */
 final class RecoveryCodec
 {
     private static final int EXAMINE = 1;

@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.protocol.MemberSet;
 
 /**
- * Delays the removal of a node from log 0 until its replicas have moved. Each removal request renews a mark in the
- * catalog, which expires if the operator gives up. Requests, marks and answers are valid for one epoch of log 0,
- * because in a later one the id may belong to a new node.
+ * Delays the removal of a node from log 0 until its replicas have moved. Each removal request renews the node's drain
+ * mark in the catalog, which expires if the operator gives up. Requests, marks and answers are valid for one epoch of
+ * log 0, because in a later one the id may belong to a new node.
  */
 final class Removals
 {
@@ -32,7 +32,7 @@ final class Removals
     private final long[] seenRevisions = new long[Long.SIZE];
     private final long[] seenNs = new long[Long.SIZE];
 
-    /** For any thread; does not block. The epoch is log 0's. */
+    /** Whether a node is drained; if not, starts that. The epoch is log 0's. For any thread; does not block. */
     boolean mayRemove(final int node, final int epoch)
     {
         final Removable known = removable;
@@ -44,13 +44,13 @@ final class Removals
         return false;
     }
 
-    /** Holds back all removals while this node does not know the catalog's state. */
+    /** Blocks all removals while this node does not know the catalog's state. */
     void suspend()
     {
         removable = new Removable(removable.epoch, MemberSet.EMPTY);
     }
 
-    /** Call this only when the local catalog has applied all updates that succeeded. */
+    /** Renews marks and finds drained nodes. The local catalog must have applied all successful updates. */
     void work(final Catalog catalog, final LogMembership nodes, final List<Update> updates, final long nowNs)
     {
         if (nodes.epoch() != removable.epoch)
@@ -79,7 +79,7 @@ final class Removals
         }
     }
 
-    /** The last updates may not have reached the catalog. */
+    /** Called when the last updates may not have reached the catalog. */
     void onFailed()
     {
         renewing = MemberSet.EMPTY;

@@ -11,10 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.protocol.MemberSet;
 
-/**
- * Sets this node's damaged replicas aside, so that they are replaced like lost directories. It also deletes what was
- * set aside.
- */
+/** Sets this node's damaged replicas aside, so that they are replaced like lost directories, and deletes them later. */
 final class Repairer
 {
     /** How long a log must have had all its replicas before a directory that was set aside is deleted. */
@@ -22,10 +19,7 @@ final class Repairer
 
     private final int nodeId;
     private final Salvage salvage;
-    /**
-     * The logs whose replica was already replaced, so that a disk that also damages the replacement does not cause
-     * endless copying.
-     */
+    /** The logs whose replica was replaced. That happens once, so a failing disk does not cause endless copying. */
     private final Set<Integer> replaced = new HashSet<>();
     private final Map<Integer, Long> settledNs = new HashMap<>();
 
@@ -35,7 +29,7 @@ final class Repairer
         this.salvage = salvage;
     }
 
-    /** Takes the next step for a named log. Returns false if it has no damaged replica here. */
+    /** Advances the repair of a named log. Returns false if it has no damaged replica here. */
     boolean repair(final CatalogEntry entry, final List<Update> updates)
     {
         if (entry.isCreating() || !isDamaged(entry))
@@ -44,7 +38,7 @@ final class Repairer
         }
         if (!MemberSet.contains(entry.nodes(), nodeId))
         {
-            // After a recovery it may hold commands that the survivor lacked.
+            // After a recovery the replica may contain commands that the survivor lacked.
             salvage.setAside(entry.id(), "is damaged, and the log has moved to other members");
         }
         else if (!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId))
@@ -75,7 +69,7 @@ final class Repairer
         return isDue;
     }
 
-    /** Call this about once a second. */
+    /** Deletes the directories that were set aside and are no longer needed. Call this about once a second. */
     void discardLeftovers(final Catalog catalog, final long nowNs)
     {
         final Collection<Integer> leftovers = salvage.leftovers();

@@ -42,10 +42,10 @@ public final class ReplicaCheck
      */
     private final Set<Integer> expected = new HashSet<>();
     private Set<Integer> lackingBefore = Set.of();
-    private Map<Integer, Long> hopelessSinceNs = Map.of();
+    private Map<Integer, Long> stuckSinceNs = Map.of();
     private boolean hasBeenReady;
 
-    /** Call this when the stored replicas are hosted, and before the agent opens others. */
+    /** Call this when the stored replicas have been opened, and before the agent opens others. */
     public ReplicaCheck(final int nodeId, final Replicas replicas)
     {
         this.nodeId = nodeId;
@@ -63,18 +63,19 @@ public final class ReplicaCheck
         final List<LogNote> notes = new ArrayList<>();
         final Map<Integer, Long> hopeless = new HashMap<>();
         final Set<Integer> lacking = new HashSet<>();
-        final Set<Integer> owed = new HashSet<>();
+        final Set<Integer> required = new HashSet<>();
         int awaited = 0;
         for (final CatalogEntry entry : catalog.entries())
         {
             final int id = entry.id();
             final Replicas.Local local = replicas.replica(id);
-            final boolean isOwed = isCurrent && isOwed(entry, local, nodes.membership().voters() & ~catalog.draining());
-            final String lack = isOwed && !isOnlyBusy(id, local) ? lackOf(entry, local) : null;
+            final boolean isRequired =
+                isCurrent && isRequired(entry, local, nodes.membership().voters() & ~catalog.draining());
+            final String problem = isRequired && !isOnlyBusy(id, local) ? problemOf(entry, local) : null;
             final long lost = entry.actual().voters() &
-                (entry.absent() | (lack == null || isAdmitted(local) ? MemberSet.EMPTY : MemberSet.of(nodeId)));
+                (entry.absent() | (problem == null || isAdmitted(local) ? MemberSet.EMPTY : MemberSet.of(nodeId)));
             final boolean hasMajority = hasMajority(entry, nodes.heard() & ~lost);
-            if (isOwed && owed.add(id) && (!hasBeenReady || lack == null || id == Catalog.ID))
+            if (isRequired && required.add(id) && (!hasBeenReady || problem == null || id == Catalog.ID))
             {
                 expected.add(id);
             }
@@ -82,26 +83,26 @@ public final class ReplicaCheck
             {
                 notes.add(noMajority(entry, nodes.heard()));
             }
-            else if (lack != null && (expected.contains(id) || lackingBefore.contains(id)))
+            else if (problem != null && (expected.contains(id) || lackingBefore.contains(id)))
             {
-                notes.add(new LogNote(LogNote.Kind.MISSING, entry.name(), lack, 0));
+                notes.add(new LogNote(LogNote.Kind.MISSING, entry.name(), problem, 0));
             }
-            if (lack != null && lacking.add(id) && expected.contains(id))
+            if (problem != null && lacking.add(id) && expected.contains(id))
             {
                 final boolean isHopeless = !hasMajority || cannotOpen(entry, local);
                 awaited += isHopeless && hasLasted(id, hopeless, nowNs) ? 0 : 1;
             }
         }
-        final Result result = isCurrent ? conclude(notes, owed, awaited) :
+        final Result result = isCurrent ? conclude(notes, required, awaited) :
             withoutCatalog(notes, isCatalogHopeless(nodes, hasLeader) && hasLasted(Catalog.ID, hopeless, nowNs));
         lackingBefore = lacking;
-        hopelessSinceNs = hopeless;
+        stuckSinceNs = hopeless;
         return result;
     }
 
-    private Result conclude(final List<LogNote> notes, final Set<Integer> owed, final int awaited)
+    private Result conclude(final List<LogNote> notes, final Set<Integer> required, final int awaited)
     {
-        expected.retainAll(owed);
+        expected.retainAll(required);
         hasBeenReady |= awaited == 0;
         return new Result(notes, awaited == 0 ? "" :
             "the member does not have its replicas of " + awaited + (awaited == 1 ? " named log" : " named logs") +
@@ -116,9 +117,9 @@ public final class ReplicaCheck
     }
 
     /**
-     * A voter that has lost its replica of the catalog is never treated as ready, because it cannot know what else it
-     * has lost. A founder waits until all members have the option {@code namedLogs}, so it must not block their
-     * restarts.
+     * Whether waiting cannot give this node a current catalog. A voter that has lost its replica of the catalog is
+     * never treated as ready, because it cannot know what else it has lost. A founder waits until all members have the
+     * option {@code namedLogs}, so it must not block their restarts.
      */
     private boolean isCatalogHopeless(final Replicas.Local nodes, final boolean hasLeader)
     {
@@ -129,14 +130,12 @@ public final class ReplicaCheck
 
     private boolean hasLasted(final int id, final Map<Integer, Long> hopeless, final long nowNs)
     {
-        hopeless.put(id, hopelessSinceNs.getOrDefault(id, nowNs));
+        hopeless.put(id, stuckSinceNs.getOrDefault(id, nowNs));
         return nowNs - hopeless.get(id) >= PATIENCE_NS;
     }
 
-    /**
-     * Whether a log relies on this node. A log that is only moving here does not, because all its voters are elsewhere.
-     */
-    private boolean isOwed(final CatalogEntry entry, final Replicas.Local local, final long eligible)
+    /** Whether a log relies on this node. A log that is only moving here does not: all its voters are elsewhere. */
+    private boolean isRequired(final CatalogEntry entry, final Replicas.Local local, final long eligible)
     {
         final long actual = entry.actual().voters();
         final long wanted = entry.wanted().voters();
@@ -152,7 +151,7 @@ public final class ReplicaCheck
             MemberSet.size(actual) < MemberSet.size(wanted);
     }
 
-    /** A voting replica is busy while it stores new options. */
+    /** Whether a voting replica is busy only because it is storing new options. */
     private boolean isOnlyBusy(final int id, final Replicas.Local local)
     {
         return local != null && local.isBusy() && expected.contains(id) && !lackingBefore.contains(id);
@@ -163,8 +162,11 @@ public final class ReplicaCheck
         return local != null && local.isAdmitted();
     }
 
-    /** Returns null if the replica votes, or did until its state machine failed: all replicas may share that fault. */
-    private String lackOf(final CatalogEntry entry, final Replicas.Local local)
+    /**
+     * Returns why the replica does not vote. Returns null if it votes, or did until its state machine failed: all
+     * replicas may share that fault.
+     */
+    private String problemOf(final CatalogEntry entry, final Replicas.Local local)
     {
         if (local == null || local.isBusy())
         {
@@ -178,7 +180,7 @@ public final class ReplicaCheck
         return MemberSet.contains(voters, nodeId) ? null : "it is copying the log";
     }
 
-    /** A stored replica that fails and is not being replaced, for example because its kind of machine is unknown. */
+    /** Whether a stored replica fails and is not being replaced, for example because its kind of machine is unknown. */
     private boolean cannotOpen(final CatalogEntry entry, final Replicas.Local local)
     {
         return local != null && local.fault() != null && stored.contains(entry.id()) &&

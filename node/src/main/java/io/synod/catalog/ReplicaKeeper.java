@@ -41,7 +41,8 @@ final class ReplicaKeeper
     }
 
     /**
-     * Takes the next step for one log. The entry must be at least as new as this process.
+     * Opens, deletes or reports the replica of one log. The entry must include all changes from before this process
+     * started.
      *
      * @param local null if the log has no directory here.
      * @return whether the log must be checked again soon.
@@ -82,7 +83,7 @@ final class ReplicaKeeper
         return isWanted;
     }
 
-    /** A log needs all its founders, so each can reject it based on its own heap. */
+    /** Founds a log, or fails its creation if this node's heap is full, because a log needs all its founders. */
     private void found(final CatalogEntry entry, final List<Update> updates)
     {
         final String refusal = replicas.refusalOfReplica(true);
@@ -97,7 +98,10 @@ final class ReplicaKeeper
         }
     }
 
-    /** If the log is to return to this node, a replica from before its removal must be replaced by an empty one. */
+    /**
+     * Whether to delete the replica. If the log is to return to this node, a replica from before its removal must be
+     * replaced by an empty one.
+     */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
         return !MemberSet.contains(entry.actual().members(), nodeId) &&

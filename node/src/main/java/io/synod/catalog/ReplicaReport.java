@@ -6,7 +6,7 @@ import io.synod.LogSurvivors;
 /**
  * A node's response to an inquiry about its replica.
  *
- * @param membership    the membership that the replica knows; {@link LogMembership#NONE} if it has not started.
+ * @param membership the membership that the replica knows; {@link LogMembership#NONE} if it has not started.
  * @param heard   the replicas that it hears, itself included; empty unless it runs.
  * @param problem why it has stopped or cannot be read; otherwise empty.
  */

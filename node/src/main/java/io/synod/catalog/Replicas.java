@@ -52,10 +52,7 @@ public interface Replicas
     {
     }
 
-    /**
-     * Durably applies the entry's options to a replica. Cheap if they are unchanged. The caller repeats this every
-     * second.
-     */
+    /** Durably applies the entry's options to a replica. Called every second, and cheap if they are unchanged. */
     default void alter(final CatalogEntry entry)
     {
         // A simulated replica has no options.
@@ -67,7 +64,7 @@ public interface Replicas
     /** Returns null if the log has no directory here. */
     Local replica(int id);
 
-    /** Returns why this node cannot host one more replica, of a new log or of an existing one; null if it can. */
+    /** Returns why this node cannot run one more replica, of a new log or of an existing one; null if it can. */
     default String refusalOfReplica(final boolean isNewLog)
     {
         return null;

@@ -15,8 +15,20 @@ sealed interface Request
         return false;
     }
 
-    /** A command. A repeat with the same token succeeds again. */
-    record Create(String name, LogOptions options, long token) implements Request
+    /** Whether this query should wait for the catalog to change, instead of getting this answer. */
+    default boolean isEarly(final Answer answer)
+    {
+        return false;
+    }
+
+    /** A request that needs the right to administer one log. */
+    sealed interface Administration extends Request
+    {
+        String name();
+    }
+
+    /** A command that creates a log. A retry with the same token succeeds again. */
+    record Create(String name, LogOptions options, long token) implements Administration
     {
         @Override
         public boolean needsUpgrade()
@@ -26,13 +38,8 @@ sealed interface Request
         }
     }
 
-    /**
-     * A command that replaces a log's options.
-     *
-     * @param revision the revision of the entry that the client read. The command has no effect if the log was altered
-     *                 since.
-     */
-    record Alter(String name, long token, long revision, LogOptions options) implements Request
+    /** A command that replaces a log's options, unless they were altered after the revision that the client read. */
+    record Alter(String name, long token, long revision, LogOptions options) implements Administration
     {
         @Override
         public boolean needsUpgrade()
@@ -41,8 +48,8 @@ sealed interface Request
         }
     }
 
-    /** A command. The token keeps a repeat from dropping a later log of the same name. */
-    record Drop(String name, long token) implements Request
+    /** A command that drops a log. The token keeps a retry from dropping a later log of the same name. */
+    record Drop(String name, long token) implements Administration
     {
     }
 
@@ -64,6 +71,11 @@ sealed interface Request
     /** A query for one entry. It may ask to be deferred while the log is being created. */
     record Find(String name, boolean awaitsCreation) implements Request
     {
+        @Override
+        public boolean isEarly(final Answer answer)
+        {
+            return awaitsCreation && answer.status() == Status.OK && answer.entries().get(0).isCreating();
+        }
     }
 
     /** A query for the next entries whose names have a prefix and follow another name. */
@@ -86,10 +98,8 @@ sealed interface Request
     {
     }
 
-    sealed interface OfRecovery extends Request
+    sealed interface OfRecovery extends Administration
     {
-        String name();
-
         @Override
         default boolean needsUpgrade()
         {
@@ -110,7 +120,8 @@ sealed interface Request
     /** A query for a log's entry and recovery. It is deferred until the order, or else the inquiry, has ended. */
     record Await(String name, boolean isForOrder) implements OfRecovery
     {
-        boolean isEarly(final Answer answer)
+        @Override
+        public boolean isEarly(final Answer answer)
         {
             final Recovery recovery = answer.recovery();
             return answer.status() == Status.OK && (isForOrder ?

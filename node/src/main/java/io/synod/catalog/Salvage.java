@@ -12,11 +12,7 @@ import io.synod.LogSurvivors;
  */
 public interface Salvage
 {
-    /**
-     * What a replica's files hold.
-     *
-     * @param chainBallot the ballot of the last leader that the replica has followed.
-     */
+    /** What a replica's files contain. {@code chainBallot} is the ballot of the last leader that it followed. */
     record Contents(long chainBallot, long lastSequence, long certainSequence)
     {
         /** For files that were not read. */
@@ -29,7 +25,7 @@ public interface Salvage
     /** Asks the log for a linearizable read, and returns true once it has responded. The caller repeats this call. */
     boolean isServing(CatalogEntry entry);
 
-    /** Closes a replica and renames its directory, in place of any that was set aside for this log before. */
+    /** Closes a replica and renames its directory, replacing any directory that was set aside for this log before. */
     void setAside(int id, String cause);
 
     /** Returns the ids of the logs that have a directory which is not in use. */

@@ -45,9 +45,7 @@ sealed interface Update
     /** A founder cannot start its replica, so the creation fails. */
     record Fail(int id, String cause) implements Update
     {
-        /**
-         * The prefix of the cause if a limit was reached. The message has no field for a code, and 0.1.0 must read it.
-         */
+        /** Starts the cause if a limit was reached. Release 0.1.0 must read this message, so it has no code. */
         static final String LIMIT = "a full ";
     }
 

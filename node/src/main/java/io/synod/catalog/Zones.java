@@ -78,7 +78,7 @@ public final class Zones
     public String fatalZone(final long voters)
     {
         final int tolerated = (MemberSet.size(voters) - 1) / 2;
-        return ids(voters).filter(node -> !zoneOf(node).isEmpty() && crowd(node, voters) > tolerated)
+        return ids(voters).filter(node -> !zoneOf(node).isEmpty() && countInZone(node, voters) > tolerated)
             .mapToObj(this::zoneOf).findFirst().orElse(null);
     }
 
@@ -94,7 +94,7 @@ public final class Zones
     }
 
     /** Returns how many of the voters are in a node's zone. */
-    int crowd(final int node, final long voters)
+    int countInZone(final int node, final long voters)
     {
         return MemberSet.size(neighbors[node] & voters);
     }
@@ -102,13 +102,13 @@ public final class Zones
     /** Returns the candidates whose zones have the fewest of the voters. */
     long leastCrowded(final long candidates, final long voters)
     {
-        return lowest(candidates, node -> crowd(node, voters));
+        return lowest(candidates, node -> countInZone(node, voters));
     }
 
     /** Returns the candidates whose zones have the most of the voters. */
     long mostCrowded(final long candidates, final long voters)
     {
-        return lowest(candidates, node -> -crowd(node, voters));
+        return lowest(candidates, node -> -countInZone(node, voters));
     }
 
     /** Returns the candidates that have the best priority. */
@@ -120,10 +120,10 @@ public final class Zones
     /** Returns the candidates whose zones have fewer than {@code limit} of the voters. */
     long below(final int limit, final long candidates, final long voters)
     {
-        return setOf(ids(candidates).filter(node -> crowd(node, voters) < limit));
+        return setOf(ids(candidates).filter(node -> countInZone(node, voters) < limit));
     }
 
-    /** Returns the nodes whose zone is known. Without any zones, that holds for all nodes. */
+    /** Returns the nodes whose zone is known. Without any zones, these are all nodes. */
     long known()
     {
         return isEmpty() ? -1 : setOf(ids(-1).filter(node -> sites[node] != null));

@@ -47,11 +47,11 @@ public record ClusterSample(
      */
     public record Times(double p50, double p99)
     {
-        static Times between(final long[] then, final long[] now)
+        static Times between(final long[] earlier, final long[] now)
         {
             final long[] counts = new long[now.length];
             // The counts wrap around at 2^32.
-            Arrays.setAll(counts, i -> now[i] - then[i] & 0xFFFF_FFFFL);
+            Arrays.setAll(counts, i -> now[i] - earlier[i] & 0xFFFF_FFFFL);
             return new Times(
                 Histogram.quantile(counts, 0.5) * MILLIS, Histogram.quantile(counts, 0.99) * MILLIS);
         }
@@ -70,19 +70,19 @@ public record ClusterSample(
         private static final Pace UNKNOWN = new Pace(-1, new Times(-1, -1), new Times(-1, -1));
     }
 
-    /**
-     * Compares a member's two answers.
-     *
-     * @param index the index of its answers.
-     */
+    /** Compares the two answers of the member at this index. */
     public Pace pace(final int index)
     {
-        final MemberStatus then = before.get(index).status();
-        final MemberStatus today = now.get(index).status();
+        final MemberStatus earlier = before.get(index).status();
+        final MemberStatus current = now.get(index).status();
         // Lower counters mean that the member has restarted.
-        return then == null || today == null || today.commands < then.commands || today.forces < then.forces ||
-            today.tailPosition < then.tailPosition ? Pace.UNKNOWN :
-            new Pace((today.commands - then.commands) / seconds, Times.between(then.commandTimes, today.commandTimes),
-                Times.between(then.forceTimes, today.forceTimes));
+        if (earlier == null || current == null || current.commands < earlier.commands ||
+            current.forces < earlier.forces || current.tailPosition < earlier.tailPosition)
+        {
+            return Pace.UNKNOWN;
+        }
+        return new Pace((current.commands - earlier.commands) / seconds,
+            Times.between(earlier.commandTimes, current.commandTimes),
+            Times.between(earlier.forceTimes, current.forceTimes));
     }
 }

@@ -15,7 +15,7 @@ public final class Diagnosis
     private final List<MemberAnswer> before;
     private final List<MemberAnswer> now;
     private final List<Symptom> symptoms = new ArrayList<>();
-    private final ReportedMembers roster;
+    private final ReportedMembers members;
     private final MemberLists lists;
     private final Probes probes;
 
@@ -24,7 +24,7 @@ public final class Diagnosis
         this.probes = probes;
         this.before = before;
         this.now = now;
-        roster = new ReportedMembers(now);
+        members = new ReportedMembers(now);
         lists = new MemberLists(now);
     }
 
@@ -35,51 +35,49 @@ public final class Diagnosis
     public static List<Symptom> of(
         final List<? extends MemberAnswer> before, final List<? extends MemberAnswer> now, final Probes probes)
     {
-        return new Diagnosis(List.copyOf(before), List.copyOf(now), probes).look();
+        return new Diagnosis(List.copyOf(before), List.copyOf(now), probes).diagnose();
     }
 
-    private List<Symptom> look()
+    private List<Symptom> diagnose()
     {
-        roster.look(symptoms);
-        lists.look(symptoms);
+        members.diagnose(symptoms);
+        lists.diagnose(symptoms);
         if (isRefused())
         {
             symptoms.add(refused());
         }
         else
         {
-            lookAtLeadership();
+            checkLeadership();
         }
-        now.stream().filter(answer -> answer.status() == null).forEach(this::lookAtSilence);
-        new KeyDiagnosis(now).look(symptoms);
-        new LinkDiagnosis(now, lists, symptoms).look();
-        new PathDiagnosis(before, now, symptoms).look();
+        now.stream().filter(answer -> answer.status() == null).forEach(this::checkSilence);
+        new KeyDiagnosis(now).diagnose(symptoms);
+        new LinkDiagnosis(now, lists, symptoms).diagnose();
+        new PathDiagnosis(before, now, symptoms).diagnose();
         for (int i = 0; i < now.size(); i++)
         {
             if (now.get(i).status() != null)
             {
-                new MemberDiagnosis(now.get(i), before.get(i).status(), StatusFormat.decidedSequence(before), symptoms)
-                    .look();
+                new MemberDiagnosis("member " + now.get(i).address().memberId(), before.get(i).status(),
+                    now.get(i).status(), StatusFormat.decidedSequence(before), symptoms).diagnose();
             }
         }
-        lookAtDurability();
-        new NamedLogsView(now).look(symptoms, lacksMajority());
+        checkDurability();
+        new NamedLogsView(now).diagnose(symptoms, lacksMajority());
         symptoms.addAll(ZoneDiagnosis.of(now));
         return symptoms;
     }
 
-    /**
-     * Whether members are reachable, but none answers. The cluster may then be healthy, and reject only this client.
-     */
+    /** Whether members are reachable, but none answers. The cluster may be healthy, and reject only this client. */
     private boolean isRefused()
     {
-        return roster.present() > 0 && roster.answering() == 0;
+        return members.present() > 0 && members.answering() == 0;
     }
 
     /** Whether too few members are reachable to change the membership, or to recover a single log. */
     private boolean lacksMajority()
     {
-        return roster.present() < roster.quorum() && !roster.isLedByOneNotAsked();
+        return members.present() < members.quorum() && !members.isLedByOneNotAsked();
     }
 
     private Symptom refused()
@@ -90,7 +88,7 @@ public final class Diagnosis
             return otherCluster;
         }
         return new Symptom(
-            roster.present() + " of " + now.size() + " members are reachable, but none answers",
+            members.present() + " of " + now.size() + " members are reachable, but none answers",
             "either they reject this client, or they are still waiting for each other: a new cluster needs all its " +
                 "members for the first election",
             "compare --cluster-name, the ids in --members and the release with theirs (members before 0.1.0 cannot " +
@@ -98,11 +96,11 @@ public final class Diagnosis
                 "waiting for");
     }
 
-    private void lookAtLeadership()
+    private void checkLeadership()
     {
         final long leaders = now.stream()
             .filter(answer -> answer.status() != null && answer.status().role() == MemberStatus.Role.LEADER).count();
-        if (leaders == 0 && !roster.isLedByOneNotAsked())
+        if (leaders == 0 && !members.isLedByOneNotAsked())
         {
             symptoms.add(noLeader());
         }
@@ -114,12 +112,12 @@ public final class Diagnosis
                     "when they notice",
                 "if this persists, check the network between them"));
         }
-        final MemberAnswer then = StatusFormat.leader(before);
+        final MemberAnswer previous = StatusFormat.leader(before);
         final MemberAnswer leader = StatusFormat.leader(now);
-        if (then != null && leader != null && then.status().leaderBallot != leader.status().leaderBallot)
+        if (previous != null && leader != null && previous.status().leaderBallot != leader.status().leaderBallot)
         {
             symptoms.add(new Symptom(
-                "leadership moved from member " + then.address().memberId() + " to member " +
+                "leadership moved from member " + previous.address().memberId() + " to member " +
                     leader.address().memberId() + " during this check",
                 "each change costs clients a few hundred milliseconds",
                 "if this happens often, a CPU or disk stalls for longer than timing.leaderTimeout: find the cause, " +
@@ -129,14 +127,14 @@ public final class Diagnosis
 
     private Symptom noLeader()
     {
-        final int quorum = roster.quorum();
-        final int answering = roster.answering();
-        final int present = roster.present();
+        final int quorum = members.quorum();
+        final int answering = members.answering();
+        final int present = members.present();
         final String found = "there is no leader";
         if (present < quorum)
         {
             return new Symptom(found,
-                present + " of " + roster.size() + " members are reachable, but a majority is " + quorum +
+                present + " of " + members.size() + " members are reachable, but a majority is " + quorum +
                     ": nothing can be appended, but decided commands can still be read",
                 "start the other members with their existing data directories. If a majority of the directories is " +
                     "lost for good, build a new cluster from the survivors with 'synod recover'");
@@ -161,19 +159,19 @@ public final class Diagnosis
             .mapToLong(answer -> answer.status().campaigns).sum();
     }
 
-    private void lookAtSilence(final MemberAnswer answer)
+    private void checkSilence(final MemberAnswer answer)
     {
-        if (roster.isStranger(answer) || isRefused() && probes.otherCluster() != null)
+        if (members.isOutsider(answer) || isRefused() && probes.otherCluster() != null)
         {
             return;
         }
         final String who = "member " + answer.address().memberId() + " at " + answer.address().endpoint();
-        final Symptom sure = probes.of(answer, who, "start it with its existing data directory. If that is lost, " +
+        final Symptom probed = probes.of(answer, who, "start it with its existing data directory. If that is lost, " +
             (lacksMajority() ? "it can be replaced only while a majority of the members runs" :
             "start it with --join and an empty directory, and run " + replace(answer)));
-        if (sure != null)
+        if (probed != null)
         {
-            symptoms.add(sure);
+            symptoms.add(probed);
             return;
         }
         final Symptom unknownSecret = new KeyDiagnosis(now).ofSilent(answer, who);
@@ -183,25 +181,24 @@ public final class Diagnosis
         }
         else if (!answer.isThere() || !isRefused())
         {
-            guessAtSilence(answer, who);
+            guessCauseOfSilence(answer, who);
         }
     }
 
-    private void guessAtSilence(final MemberAnswer answer, final String who)
+    private void guessCauseOfSilence(final MemberAnswer answer, final String who)
     {
-        final String differences = roster.isHeard(answer) ? lists.differencesFrom(answer.address()) :
+        final String differences = members.isHeard(answer) ? lists.differencesFrom(answer.address()) :
             answer.isThere() ? lists.differencesAbout(answer.address().memberId()) : null;
+        final String found = who + (answer.isThere() ? " is reachable, but sends no status" : " does not answer");
         if (differences != null)
         {
-            symptoms.add(new Symptom(
-                who + (answer.isThere() ? " is reachable, but sends no status" : " does not answer"),
+            symptoms.add(new Symptom(found,
                 differences,
                 "use the same --members everywhere, with the address on which that member listens"));
         }
-        else if (roster.isHeard(answer))
+        else if (members.isHeard(answer))
         {
-            symptoms.add(new Symptom(
-                who + (answer.isThere() ? " is reachable, but sends no status" : " does not answer"),
+            symptoms.add(new Symptom(found,
                 "other members hear it, so it is running; either UDP from this machine is blocked, or it rejects " +
                     "this client",
                 "compare its id and address in --members with its own options; a member before 0.1.0 cannot " +
@@ -213,10 +210,9 @@ public final class Diagnosis
         }
         else if (!answer.isThere())
         {
-            symptoms.add(new Symptom(
-                who + " does not answer",
+            symptoms.add(new Symptom(found,
                 "its machine is down, UDP to it is blocked, or its process is stalled, for example by its disk; the " +
-                    "cluster keeps working with at least " + roster.quorum() + " members",
+                    "cluster keeps working with at least " + members.quorum() + " members",
                 "on its machine, 'synod status --dir DIR' shows whether it is running, and 'dmesg' shows disk " +
                     "errors; if it has stopped, start it with its existing data directory. If that is lost, start it " +
                     "with --join and an empty directory, and run " +
@@ -224,8 +220,7 @@ public final class Diagnosis
         }
         else
         {
-            symptoms.add(new Symptom(
-                who + " is reachable, but sends no status",
+            symptoms.add(new Symptom(found,
                 "it is waiting for other members or for admission, it rejects this client, or its process is stalled",
                 "if it was started with --join, run " + replace(answer) + "; otherwise check its log, and run 'synod " +
                     "status --dir DIR' on its machine"));
@@ -237,7 +232,7 @@ public final class Diagnosis
         return "'synod member replace " + answer.address().memberId() + " --members ...'";
     }
 
-    private void lookAtDurability()
+    private void checkDurability()
     {
         final StringJoiner written = new StringJoiner(", ");
         int flushed = 0;

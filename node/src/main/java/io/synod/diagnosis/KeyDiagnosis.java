@@ -24,7 +24,7 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
         return members;
     }
 
-    void look(final List<Symptom> symptoms)
+    void diagnose(final List<Symptom> symptoms)
     {
         final Map<Long, Long> members = membersByFingerprint();
         if (members.size() > 1)
@@ -40,7 +40,7 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
         }
     }
 
-    /** Explains the silence of a member whose host sends an unknown secret to its peers; null if none reports that. */
+    /** Explains the silence of a member that uses a secret which its peers lack; null if no peer reports that. */
     Symptom ofSilent(final MemberAnswer silent, final String who)
     {
         final int silentId = silent.address().memberId();

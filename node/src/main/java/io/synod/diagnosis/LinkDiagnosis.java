@@ -13,7 +13,7 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
     private static final String SAME_MEMBERS =
         "start all members with the same --members: the addresses on which they listen";
 
-    void look()
+    void diagnose()
     {
         for (final MemberAnswer one : answers)
         {
@@ -21,30 +21,30 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
             {
                 if (one.address().memberId() < other.address().memberId())
                 {
-                    look(one, other);
+                    diagnose(one, other);
                 }
             }
         }
     }
 
-    private void look(final MemberAnswer one, final MemberAnswer other)
+    private void diagnose(final MemberAnswer one, final MemberAnswer other)
     {
         // If neither answers, a broken link cannot be distinguished from a dead member.
         if (one.status() == null && other.status() == null)
         {
             return;
         }
-        final boolean isForth = hears(other, one);
+        final boolean isForward = hears(other, one);
         final boolean isBack = hears(one, other);
-        if (isForth && !isBack)
+        if (isForward && !isBack)
         {
             symptoms.add(oneWay(one, other));
         }
-        else if (isBack && !isForth)
+        else if (isBack && !isForward)
         {
             symptoms.add(oneWay(other, one));
         }
-        else if (!isForth && one.status() != null && other.status() != null && !knowsDirection(one) &&
+        else if (!isForward && one.status() != null && other.status() != null && !knowsDirection(one) &&
             !knowsDirection(other))
         {
             final String differences = lists.differencesAbout(id(one)) == null ?
@@ -81,19 +81,19 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
     }
 
     /**
-     * Whether a member hears another. This uses the listener's own report or, if it did not answer, the speaker's copy
-     * of it, provided that the speaker still hears the listener.
+     * Whether a member hears another. This uses the receiver's own report or, if it did not answer, the sender's copy
+     * of that report, provided that the sender still hears the receiver.
      */
-    private static boolean hears(final MemberAnswer listener, final MemberAnswer speaker)
+    private static boolean hears(final MemberAnswer receiver, final MemberAnswer sender)
     {
-        final int speakerId = id(speaker);
-        if (listener.status() != null)
+        final int senderId = id(sender);
+        if (receiver.status() != null)
         {
-            final MemberStatus.Peer own = peer(listener.status(), id(listener));
-            return own != null && MemberSet.contains(own.hears(), speakerId);
+            final MemberStatus.Peer own = peer(receiver.status(), id(receiver));
+            return own != null && MemberSet.contains(own.hears(), senderId);
         }
-        final MemberStatus.Peer reported = peer(speaker.status(), id(listener));
-        return reported != null && reported.isHeard() && MemberSet.contains(reported.hears(), speakerId);
+        final MemberStatus.Peer reported = peer(sender.status(), id(receiver));
+        return reported != null && reported.isHeard() && MemberSet.contains(reported.hears(), senderId);
     }
 
     private static MemberStatus.Peer peer(final MemberStatus status, final int memberId)

@@ -15,7 +15,7 @@ import io.synod.transport.client.MemberStatus;
 public final class LinkFormat
 {
     private static final String ROW = "%-7s %10s %8s %12s %14s %12s";
-    /** From this round-trip time on, a small receive buffer limits the bytes in flight noticeably. */
+    /** At this round-trip time or more, a small receive buffer noticeably limits the bytes in flight. */
     private static final long DISTANT_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private LinkFormat()

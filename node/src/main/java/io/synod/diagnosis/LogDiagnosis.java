@@ -12,10 +12,10 @@ import io.synod.transport.client.MemberStatus;
 /** Finds out whether the logs of a member will fill its disk. */
 final class LogDiagnosis
 {
-    /** Warns early enough that the fix can wait until the next day. */
+    /** A disk that fills within this time is reported, early enough that the fix can wait until the next day. */
     static final long SOON_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
-    /** Tolerates one failed snapshot, and a next one that is late because the log grows fast. */
+    /** This limit tolerates one failed snapshot, followed by one that is late because the log grows fast. */
     static final int MISSED_SNAPSHOTS_LIMIT = 3;
 
     private LogDiagnosis()
@@ -23,7 +23,7 @@ final class LogDiagnosis
     }
 
     /** Adds the findings. The log status is null if the member reports none. */
-    static void look(final String who, final LogStatus log, final List<Symptom> symptoms)
+    static void diagnose(final String who, final LogStatus log, final List<Symptom> symptoms)
     {
         if (log == null)
         {
@@ -48,7 +48,7 @@ final class LogDiagnosis
     }
 
     /** Names the largest named logs, if they have filled the disk or will soon. */
-    static void lookAtNamedLogs(final String who, final MemberStatus status, final List<Symptom> symptoms)
+    static void checkNamedLogs(final String who, final MemberStatus status, final List<Symptom> symptoms)
     {
         final LogStatus log = status.log;
         if (log == null || status.namedLogs == null)

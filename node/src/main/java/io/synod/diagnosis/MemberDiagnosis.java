@@ -7,40 +7,23 @@ import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;
 
-/** Diagnoses one member from its own answers. */
-final class MemberDiagnosis
+/**
+ * Diagnoses one member from its two answers.
+ *
+ * @param who           names the member in the findings.
+ * @param before        its first status; null if it did not answer then.
+ * @param decidedBefore the highest decided sequence of any member at the first answer.
+ */
+record MemberDiagnosis(String who, MemberStatus before, MemberStatus now, long decidedBefore, List<Symptom> symptoms)
 {
-    private final String who;
-    private final MemberStatus now;
-    private final MemberStatus before;
-    private final long decidedBefore;
-    private final List<Symptom> symptoms;
-
-    /**
-     * Compares two answers of a member.
-     *
-     * @param answer        its later answer, with a status.
-     * @param before        its first status; null if it did not answer then.
-     * @param decidedBefore the highest decided sequence of any member at the first answer.
-     */
-    MemberDiagnosis(
-        final MemberAnswer answer, final MemberStatus before, final long decidedBefore, final List<Symptom> symptoms)
-    {
-        who = "member " + answer.address().memberId();
-        now = answer.status();
-        this.before = before;
-        this.decidedBefore = decidedBefore;
-        this.symptoms = symptoms;
-    }
-
-    void look()
+    void diagnose()
     {
         final long lag = decidedBefore - now.decidedSequence;
         for (final Alarm alarm : now.alarms)
         {
-            final boolean isSaidByAnother = alarm.kind() == AlarmKind.UNKNOWN_SECRET ||
+            final boolean isReportedElsewhere = alarm.kind() == AlarmKind.UNKNOWN_SECRET ||
                 alarm.kind() == AlarmKind.LOW_ROOM && StatusFormat.isDiskFull(now);
-            if (alarm.kind() != AlarmKind.ERRORS && !isSaidByAnother)
+            if (alarm.kind() != AlarmKind.ERRORS && !isReportedElsewhere)
             {
                 final String blocker = alarm.kind() == AlarmKind.DISK_FULL ? truncationBlocker() : "";
                 symptoms.add(symptom(who, new Alarm(alarm.kind(), alarm.ageMs(), alarm.cause() + blocker), lag));
@@ -49,16 +32,16 @@ final class MemberDiagnosis
         final boolean isDiskToBlame = isDiskToBlame();
         if (!isDiskToBlame)
         {
-            lookAtDisk();
-            lookAtLag(lag);
+            checkDisk();
+            checkLag(lag);
         }
-        lookAtDamage();
+        checkDamage();
         if (!isDiskToBlame)
         {
-            lookAtHole();
+            checkHole();
         }
-        LogDiagnosis.look(who, now.log, symptoms);
-        LogDiagnosis.lookAtNamedLogs(who, now, symptoms);
+        LogDiagnosis.diagnose(who, now.log, symptoms);
+        LogDiagnosis.checkNamedLogs(who, now, symptoms);
         if (before != null && now.refusedFrames > before.refusedFrames)
         {
             symptoms.add(new Symptom(
@@ -94,7 +77,7 @@ final class MemberDiagnosis
             alarm -> alarm.kind() == AlarmKind.DISK_FULL || alarm.kind() == AlarmKind.DISK_STALLED);
     }
 
-    private void lookAtDisk()
+    private void checkDisk()
     {
         final boolean hasStalled = before != null && now.durablePosition == before.durablePosition &&
             before.durablePosition < before.tailPosition;
@@ -115,8 +98,8 @@ final class MemberDiagnosis
         }
     }
 
-    /** A healthy member knows by now what was decided at the first answer. */
-    private void lookAtLag(final long lag)
+    /** Reports a lag: by the second answer, a healthy member knows all that was decided at the first. */
+    private void checkLag(final long lag)
     {
         if (lag <= 0)
         {
@@ -133,7 +116,7 @@ final class MemberDiagnosis
                 "check its network links, its disk and its CPU"));
     }
 
-    private void lookAtDamage()
+    private void checkDamage()
     {
         if (now.faultySlots > 0)
         {
@@ -144,7 +127,7 @@ final class MemberDiagnosis
         }
     }
 
-    private void lookAtHole()
+    private void checkHole()
     {
         if (now.hasHole && before != null && before.hasHole && now.decidedThrough == before.decidedThrough)
         {

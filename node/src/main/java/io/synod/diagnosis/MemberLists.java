@@ -18,7 +18,7 @@ import io.synod.transport.aeron.MemberAddresses;
  */
 final class MemberLists
 {
-    private final Map<Integer, MemberAddresses> listOf = new LinkedHashMap<>();
+    private final Map<Integer, MemberAddresses> listsByMember = new LinkedHashMap<>();
 
     MemberLists(final List<MemberAnswer> answers)
     {
@@ -35,7 +35,7 @@ final class MemberLists
     {
         try
         {
-            listOf.put(answer.address().memberId(), MemberAddresses.parse(answer.status().members));
+            listsByMember.put(answer.address().memberId(), MemberAddresses.parse(answer.status().members));
         }
         catch (final ConfigException ex)
         {
@@ -44,16 +44,16 @@ final class MemberLists
     }
 
     /** Finds lists with different members. This is worse than different addresses, because their majorities differ. */
-    void look(final List<Symptom> symptoms)
+    void diagnose(final List<Symptom> symptoms)
     {
-        final Map<String, StringJoiner> whoHas = new LinkedHashMap<>();
-        listOf.forEach((listener, list) -> whoHas.computeIfAbsent(
-            MemberSet.toString(list.members()), ids -> new StringJoiner(", ")).add(listener.toString()));
-        if (whoHas.size() > 1)
+        final Map<String, StringJoiner> usersByValue = new LinkedHashMap<>();
+        listsByMember.forEach((reporter, list) -> usersByValue.computeIfAbsent(
+            MemberSet.toString(list.members()), ids -> new StringJoiner(", ")).add(reporter.toString()));
+        if (usersByValue.size() > 1)
         {
             final StringJoiner found =
                 new StringJoiner("; ", "the members were started with different --members: ", "");
-            whoHas.forEach((ids, who) -> found.add(ids + " (at " + who + ")"));
+            usersByValue.forEach((ids, who) -> found.add(ids + " (at " + who + ")"));
             symptoms.add(new Symptom(
                 found.toString(),
                 "a member that is missing from a list is rejected, and waits forever",
@@ -71,28 +71,28 @@ final class MemberLists
     /** As {@link #differencesAbout}, but also compares the address that this command has. */
     String differencesFrom(final MemberAddress address)
     {
-        final Map<String, StringJoiner> whoHas = new LinkedHashMap<>();
-        whoHas.put(address.endpoint().toLowerCase(Locale.ROOT), new StringJoiner(", ").add("this command"));
-        return differences(address.memberId(), whoHas);
+        final Map<String, StringJoiner> usersByValue = new LinkedHashMap<>();
+        usersByValue.put(address.endpoint().toLowerCase(Locale.ROOT), new StringJoiner(", ").add("this command"));
+        return differences(address.memberId(), usersByValue);
     }
 
-    private String differences(final int memberId, final Map<String, StringJoiner> whoHas)
+    private String differences(final int memberId, final Map<String, StringJoiner> usersByValue)
     {
-        listOf.forEach((listener, list) ->
+        listsByMember.forEach((reporter, list) ->
         {
             if (list.contains(memberId))
             {
-                whoHas.computeIfAbsent(list.address(memberId).endpoint().toLowerCase(Locale.ROOT),
-                    endpoint -> new StringJoiner(", ")).add("member " + listener);
+                usersByValue.computeIfAbsent(list.address(memberId).endpoint().toLowerCase(Locale.ROOT),
+                    endpoint -> new StringJoiner(", ")).add("member " + reporter);
             }
         });
-        if (whoHas.size() < 2)
+        if (usersByValue.size() < 2)
         {
             return null;
         }
         final StringJoiner text = new StringJoiner("; ", "--members has different addresses for member " + memberId +
             ": ", "");
-        whoHas.forEach((endpoint, who) -> text.add(endpoint + " (" + who + ")"));
+        usersByValue.forEach((endpoint, who) -> text.add(endpoint + " (" + who + ")"));
         return text.toString();
     }
 }

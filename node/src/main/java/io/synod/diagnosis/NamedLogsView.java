@@ -36,7 +36,7 @@ public final class NamedLogsView
     private final SortedMap<Integer, NamedLogsStatus> byMember = new TreeMap<>();
     /** The size of each large log or topic on the member where it is largest. */
     private final Map<String, Long> sizes = new TreeMap<>();
-    /** The members that respond, but lack the option. */
+    /** The members that respond, but run without the option {@code namedLogs}. */
     private long without;
 
     public NamedLogsView(final List<? extends MemberAnswer> answers)
@@ -84,7 +84,7 @@ public final class NamedLogsView
         return Math.max(greatest(NamedLogsStatus::troubled), troubles().size());
     }
 
-    /** The totals of each member. It has no names of logs. */
+    /** The totals of each member, without names of logs. */
     public StateTable members()
     {
         final List<List<String>> rows = new ArrayList<>();
@@ -140,7 +140,7 @@ public final class NamedLogsView
     }
 
     /** Adds at most one finding for each kind of problem. */
-    void look(final List<Symptom> symptoms, final boolean clusterLacksMajority)
+    void diagnose(final List<Symptom> symptoms, final boolean clusterLacksMajority)
     {
         if (isEnabled() && without != MemberSet.EMPTY)
         {

@@ -13,7 +13,7 @@ record PathDiagnosis(List<MemberAnswer> before, List<MemberAnswer> now, List<Sym
     private static final int HEAVY_LOSS_PERCENT = 10;
     private static final long MIN_SAMPLE_BYTES = 64 << 10;
 
-    void look()
+    void diagnose()
     {
         for (int i = 0; i < now.size(); i++)
         {
@@ -21,13 +21,13 @@ record PathDiagnosis(List<MemberAnswer> before, List<MemberAnswer> now, List<Sym
             final int memberId = now.get(i).address().memberId();
             for (final LinkStatus link : status == null ? List.<LinkStatus>of() : status.links)
             {
-                lookAtMtu(memberId, link);
-                lookAtLoss(memberId, LinkFormat.linkTo(before.get(i).status(), link.peerId()), link);
+                checkMtu(memberId, link);
+                checkLoss(memberId, LinkFormat.linkTo(before.get(i).status(), link.peerId()), link);
             }
         }
     }
 
-    private void lookAtMtu(final int memberId, final LinkStatus link)
+    private void checkMtu(final int memberId, final LinkStatus link)
     {
         if (link.reducedMtuLength() > 0)
         {
@@ -41,7 +41,7 @@ record PathDiagnosis(List<MemberAnswer> before, List<MemberAnswer> now, List<Sym
     }
 
     /** Judges only the traffic between the two polls, so that an outage that has ended is not reported. */
-    private void lookAtLoss(final int memberId, final LinkStatus earlier, final LinkStatus link)
+    private void checkLoss(final int memberId, final LinkStatus earlier, final LinkStatus link)
     {
         final long sent = earlier == null ? 0 : link.sentBytes() - earlier.sentBytes();
         final long percent = sent < MIN_SAMPLE_BYTES ? 0 : 100 * (link.resentBytes() - earlier.resentBytes()) / sent;

@@ -17,33 +17,20 @@ import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.keys.Keys;
 
-/** The results of probing, with a plain datagram, the members that do not otherwise respond. */
+/**
+ * The results of probing, with a plain datagram, the members that do not otherwise respond.
+ *
+ * @param clusterName the cluster name that this command was given.
+ * @param results     by member id.
+ * @param stalledIds  the members that are silent although their hosts are reachable.
+ */
 @Internal
-public final class Probes
+public record Probes(String clusterName, Map<Integer, Probe.Result> results, Set<Integer> stalledIds)
 {
     public static final Probes NONE = new Probes("", Map.of(), Set.of());
 
     private static final int MAX_TIMEOUT_MS = 300;
 
-    private final String clusterName;
-    private final Map<Integer, Probe.Result> results;
-    private final Set<Integer> silentOnMachinesThatAnswer;
-
-    /**
-     * Wraps the results.
-     *
-     * @param clusterName                the cluster name that this command was given.
-     * @param silentOnMachinesThatAnswer the members that are silent although their hosts are reachable.
-     */
-    Probes(
-        final String clusterName,
-        final Map<Integer, Probe.Result> results,
-        final Set<Integer> silentOnMachinesThatAnswer)
-    {
-        this.silentOnMachinesThatAnswer = silentOnMachinesThatAnswer;
-        this.clusterName = clusterName;
-        this.results = results;
-    }
 
     /** Probes all members that gave no status, concurrently. */
     public static Probes ask(
@@ -56,7 +43,7 @@ public final class Probes
         return new Probes(clusterName, results, answers.parallelStream()
             .filter(answer -> answer.status() == null)
             .filter(answer -> results.get(answer.address().memberId()).reach() == Probe.Reach.SILENT)
-            .filter(answer -> isMachineThere(answer.address().host(), waitMs))
+            .filter(answer -> isHostReachable(answer.address().host(), waitMs))
             .map(answer -> answer.address().memberId()).collect(Collectors.toSet()));
     }
 
@@ -73,7 +60,7 @@ public final class Probes
             Collectors.toMap(MemberAddress::memberId, address -> Probe.ask(address, keys, Probe.NOBODY, waitMs)));
     }
 
-    private static boolean isMachineThere(final String host, final int waitMs)
+    private static boolean isHostReachable(final String host, final int waitMs)
     {
         try
         {
@@ -98,7 +85,7 @@ public final class Probes
     /** Whether a member is silent, although its host is reachable and does not report the port as closed. */
     boolean isStalled(final MemberAnswer answer)
     {
-        return silentOnMachinesThatAnswer.contains(answer.address().memberId());
+        return stalledIds.contains(answer.address().memberId());
     }
 
     public boolean areAnyAnswered()
@@ -118,7 +105,7 @@ public final class Probes
         return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.SILENT;
     }
 
-    /** The finding that the members have another cluster name, and so reject this command; null if any has the same. */
+    /** The finding that the members reject this command for its cluster name; null if any member has that name. */
     public Symptom otherCluster()
     {
         final List<Probe.Reply> replies = results.values().stream().map(Probe.Result::reply)

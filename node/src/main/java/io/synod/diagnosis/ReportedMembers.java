@@ -7,7 +7,10 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
 
-/** The members of the cluster as they report it themselves. The list that this command was given may be different. */
+/**
+ * The cluster's membership as the members report it. The list that this command was given may be different. All sets
+ * are {@link MemberSet}s.
+ */
 final class ReportedMembers
 {
     private final List<MemberAnswer> answers;
@@ -72,7 +75,7 @@ final class ReportedMembers
         return size() / 2 + 1;
     }
 
-    /** The number of running voters. A voter that was not asked counts if another member hears from it. */
+    /** The number of running voters. That includes a voter that was not asked, if another member hears from it. */
     int present()
     {
         return MemberSet.size((reached | heard & ~asked) & voters);
@@ -84,7 +87,7 @@ final class ReportedMembers
     }
 
     /** Whether a node was asked, but is not a member of the cluster. */
-    boolean isStranger(final MemberAnswer answer)
+    boolean isOutsider(final MemberAnswer answer)
     {
         return (bitOf(answer) & members) == 0;
     }
@@ -104,7 +107,7 @@ final class ReportedMembers
     }
 
     /** Compares the members that were asked with the cluster's membership. */
-    void look(final List<Symptom> symptoms)
+    void diagnose(final List<Symptom> symptoms)
     {
         final long notAsked = members & ~asked;
         if (notAsked != 0)
@@ -115,11 +118,11 @@ final class ReportedMembers
                     "the others do not hear " + MemberSet.toString(notAsked & ~heard) + ": stopped or unreachable",
                 "use the same --members as the members do"));
         }
-        final long strangers = asked & ~members;
-        if (strangers != 0)
+        final long outsiders = asked & ~members;
+        if (outsiders != 0)
         {
             symptoms.add(new Symptom(
-                named(strangers, " is", " are") + " in --members, and not in the cluster: the cluster has members " +
+                named(outsiders, " is", " are") + " in --members, and not in the cluster: the cluster has members " +
                     MemberSet.toString(members),
                 "no member that answers knows it, so this command's --members differs from theirs",
                 "use the same --members as the members do"));

@@ -69,7 +69,7 @@ public final class StatusFormat
         }
     }
 
-    /** As in {@code member 2} or {@code members 0, 1}. */
+    /** Names a set of members, as in {@code member 2} or {@code members 0, 1}. */
     public static String members(final long ids)
     {
         return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
@@ -103,7 +103,7 @@ public final class StatusFormat
         return status.release.isEmpty() ? "0.0.2 or older" : status.release;
     }
 
-    /** Uses the alarm, so that it also works for a follower, which rejects no commands. */
+    /** Reads the alarm, and not the journal's state, so that it also works for followers, which reject no commands. */
     public static boolean isDiskFull(final MemberStatus status)
     {
         return status.alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_FULL);
@@ -215,7 +215,7 @@ public final class StatusFormat
             "unreachable: no response from this address";
     }
 
-    /** Such as {@code topic orders}. */
+    /** Names a log or topic, as in {@code topic orders}. */
     public static String nameOf(final LogSize size)
     {
         return (size.isTopic() ? "topic " : "log ") + size.name();

@@ -7,7 +7,7 @@ import io.synod.annotation.Internal;
 @Internal
 public record Symptom(String found, String means, String remedy, String withoutNames)
 {
-    /** For a finding without log names, which only some viewers may see. */
+    /** For a finding that names no log, and so needs no other text for viewers who may not see names. */
     public Symptom(final String found, final String means, final String remedy)
     {
         this(found, means, remedy, found);

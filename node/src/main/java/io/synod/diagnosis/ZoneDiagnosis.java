@@ -25,7 +25,7 @@ public final class ZoneDiagnosis
     {
     }
 
-    /** The zone of each member that has one. The leader's report comes first, because another may be outdated. */
+    /** The zone of each member that has one. The leader's report is preferred, because the others may be outdated. */
     public static Map<Integer, String> zones(final List<? extends MemberAnswer> answers)
     {
         return reporter(answers).map(status -> status.placement.zones()).orElse(Map.of());

@@ -52,24 +52,24 @@ final class ClusterState
 
     ClusterState add(final ClusterView view)
     {
-        final ClusterSample look = view.look();
-        if (look != null)
+        final ClusterSample sample = view.look();
+        if (sample != null)
         {
-            final MemberAnswer leader = StatusFormat.leader(look.now());
-            state.put("ageMs", System.currentTimeMillis() - look.timeMs());
+            final MemberAnswer leader = StatusFormat.leader(sample.now());
+            state.put("ageMs", System.currentTimeMillis() - sample.timeMs());
             state.put("leader", leader == null ? null : leader.address().memberId());
-            state.put("backup", StatusFormat.lastBackup(look.now()));
-            final NamedLogsView named = new NamedLogsView(look.now());
+            state.put("backup", StatusFormat.lastBackup(sample.now()));
+            final NamedLogsView named = new NamedLogsView(sample.now());
             final boolean isShown = names == PageAccess.Names.SHOWN;
             state.put("namedLogs", !named.isEnabled() ? List.of() : toJson(
                 Stream.concat(Stream.of(named.members()), named.details().stream().filter(table -> isShown)).toList()));
-            state.put("findings", look.symptoms().stream().map(symptom -> Map.of(
+            state.put("findings", sample.symptoms().stream().map(symptom -> Map.of(
                 "found", isShown ? symptom.found() : symptom.withoutNames(),
                 "means", symptom.means(), "remedy", symptom.remedy())).toList());
             final List<Object> members = new ArrayList<>();
-            for (int i = 0; i < look.now().size(); i++)
+            for (int i = 0; i < sample.now().size(); i++)
             {
-                members.add(member(look.now().get(i), look.pace(i), StatusFormat.decidedSequence(look.now())));
+                members.add(member(sample.now().get(i), sample.pace(i), StatusFormat.decidedSequence(sample.now())));
             }
             state.put("members", members);
         }

@@ -7,10 +7,10 @@ import java.util.List;
 import io.synod.diagnosis.ClusterSample;
 
 /**
- * What a member has last found out about the whole cluster.
+ * What a member last learned about the whole cluster.
  *
  * @param look          null until the members have been polled twice.
- * @param subscriptions the named ones; null if no leader has listed them.
+ * @param subscriptions the named subscriptions; null if no leader has listed them.
  * @param problem       why the members cannot be polled; null if they can.
  */
 public record ClusterView(ClusterSample look, List<Lag> subscriptions, String problem)

@@ -19,15 +19,15 @@ import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 
 /**
- * Serves all connections of a {@link PageServer} on one thread. A slow client holds no thread, only a connection, and
- * the connection that has waited longest for its client makes way for a new one. So slow clients can neither block a
- * probe nor use up the file descriptors that the journal needs.
+ * Serves all connections of a {@link PageServer} on one thread. A slow client occupies only a connection, and at the
+ * limit the connection that has waited longest for its client is closed for a new one. So slow clients can neither
+ * block a probe nor use up the file descriptors that the journal needs.
  */
 final class ConnectionLoop implements Runnable
 {
     static final int MAX_CONNECTIONS = 256;
 
-    /** Few, so that a flood of connections cannot displace one before its request has been read. */
+    /** Kept low, so that a flood of new connections cannot displace a connection before its request has been read. */
     private static final int ACCEPTS_PER_ROUND = 8;
     private static final long TICK_MS = 250;
 

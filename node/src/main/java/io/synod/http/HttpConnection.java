@@ -20,7 +20,7 @@ final class HttpConnection
 {
     static final int MAX_HEAD_LENGTH = 32 << 10;
 
-    /** Stands for a request that cannot be parsed. As HTTP/1.0, it closes the connection. */
+    /** The placeholder for a request that cannot be parsed. It is HTTP/1.0, so the connection is closed after it. */
     private static final RequestHead MALFORMED = new RequestHead("GET", URI.create("/"), "HTTP/1.0", new Headers());
 
     private enum State
@@ -34,7 +34,7 @@ final class HttpConnection
     private final SocketChannel channel;
     private final SelectionKey key;
     private ByteBuffer input = ByteBuffer.allocate(1 << 10);
-    /** The input before this index does not contain the end of a head. */
+    /** The input before this index does not contain the end of the request's headers. */
     private int scanned;
     private State state = State.READING;
     private BufferedExchange exchange;
@@ -88,7 +88,7 @@ final class HttpConnection
         return null;
     }
 
-    /** The length of the head including its empty line; 0 if it is incomplete. */
+    /** The length of the request line and headers, including the empty line; 0 if they are incomplete. */
     private int headLength()
     {
         for (scanned = Math.max(scanned, 2); scanned < input.position(); scanned++)

@@ -3,6 +3,7 @@ package io.synod.http;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Writes JSON. Maps keep their order. */
 public final class Json
@@ -11,48 +12,24 @@ public final class Json
     {
     }
 
-    /** The text of a map with names, a collection, a string, a number, a boolean or null. */
+    /** Encodes a map with string keys, a collection, a string, a number, a boolean or null. */
     public static String of(final Object value)
-    {
-        final StringBuilder text = new StringBuilder();
-        write(value, text);
-        return text.toString();
-    }
-
-    private static void write(final Object value, final StringBuilder text)
     {
         if (value instanceof Map<?, ?> map)
         {
-            text.append('{');
-            map.forEach((name, member) ->
-            {
-                text.append(text.charAt(text.length() - 1) == '{' ? "" : ",");
-                write(name, text);
-                text.append(':');
-                write(member, text);
-            });
-            text.append('}');
+            return map.entrySet().stream().map(member -> of(member.getKey()) + ':' + of(member.getValue()))
+                .collect(Collectors.joining(",", "{", "}"));
         }
-        else if (value instanceof Collection<?> all)
+        if (value instanceof Collection<?> all)
         {
-            text.append('[');
-            for (final Object member : all)
-            {
-                text.append(text.charAt(text.length() - 1) == '[' ? "" : ",");
-                write(member, text);
-            }
-            text.append(']');
+            return all.stream().map(Json::of).collect(Collectors.joining(",", "[", "]"));
         }
-        else if (value instanceof String string)
+        if (value instanceof String string)
         {
-            text.append('"');
-            string.chars().forEach(c -> text.append(
-                c < ' ' || c == '"' || c == '\\' ? String.format("\\u%04x", c) : String.valueOf((char)c)));
-            text.append('"');
+            return string.chars()
+                .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? String.format("\\u%04x", c) : String.valueOf((char)c))
+                .collect(Collectors.joining("", "\"", "\""));
         }
-        else
-        {
-            text.append(value);
-        }
+        return String.valueOf(value);
     }
 }

@@ -26,8 +26,8 @@ import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. It listens from
- * before the member opens its journal, which can take a long time, until the member has stopped.
+ * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. The server listens
+ * from before the member opens its journal, which can take a long time, until the member has stopped.
  */
 public final class MemberPages implements AutoCloseable
 {
@@ -121,8 +121,8 @@ public final class MemberPages implements AutoCloseable
             case "/cluster.json" -> sendToKnownHost(exchange, this::sendCluster);
             case "/metrics" -> sendMetrics(exchange);
             case "/metrics/logs" -> sendToKnownHost(exchange, this::sendLogMetrics);
-            case "/livez" -> sendHealth(exchange, problemOfLife());
-            case "/readyz" -> sendHealth(exchange, problemOfService());
+            case "/livez" -> sendHealth(exchange, livenessProblem());
+            case "/readyz" -> sendHealth(exchange, readinessProblem());
             default -> PageServer.send(exchange, PageServer.NOT_FOUND, PageServer.TEXT,
                 "not found; the paths are /, /metrics, /metrics/logs, /livez and /readyz\n");
         }
@@ -147,8 +147,8 @@ public final class MemberPages implements AutoCloseable
 
     private void sendMetrics(final HttpExchange exchange) throws IOException
     {
-        final NodeProcess shown = process;
-        if (shown == null)
+        final NodeProcess running = process;
+        if (running == null)
         {
             sendHealth(exchange, "the member is starting");
         }
@@ -160,13 +160,13 @@ public final class MemberPages implements AutoCloseable
 
     private void sendLogMetrics(final HttpExchange exchange) throws IOException
     {
-        final NodeProcess shown = process;
-        final NamedLogsStatus status = shown == null ? null : shown.member().metrics().namedLogs();
+        final NodeProcess running = process;
+        final NamedLogsStatus status = running == null ? null : running.member().metrics().namedLogs();
         if (status == null)
         {
             sendHealth(exchange, "the member is starting, or does not have the option namedLogs=true");
         }
-        else if (namesFor(exchange, shown) != PageAccess.Names.SHOWN)
+        else if (namesFor(exchange, running) != PageAccess.Names.SHOWN)
         {
             PageServer.send(exchange, FORBIDDEN, PageServer.TEXT, "The names of logs need a bearer token from 'synod " +
                 "keys page-token'. Without a key file, they are served only to this machine.\n");
@@ -174,30 +174,30 @@ public final class MemberPages implements AutoCloseable
         else
         {
             final MetricsPage metrics = new MetricsPage();
-            NamedLogNumbers.visitEach(shown.replicaManager(), status, metrics);
+            NamedLogNumbers.visitEach(running.replicaManager(), status, metrics);
             PageServer.send(exchange, PageServer.OK, MetricsPage.TYPE, metrics.toString());
         }
     }
 
-    private static PageAccess.Names namesFor(final HttpExchange exchange, final NodeProcess shown)
+    private static PageAccess.Names namesFor(final HttpExchange exchange, final NodeProcess running)
     {
         return PageAccess.names(
-            exchange.getRequestHeaders(), exchange.getRemoteAddress().getAddress(), shown.driver().keys());
+            exchange.getRequestHeaders(), exchange.getRemoteAddress().getAddress(), running.driver().keys());
     }
 
     private void sendCluster(final HttpExchange exchange) throws IOException
     {
-        final NodeProcess shown = process;
+        final NodeProcess running = process;
         final ClusterState state;
-        if (shown == null)
+        if (running == null)
         {
             // Nothing is hidden, because nothing is known yet.
             state = new ClusterState(memberId, clusterName, PageAccess.Names.SHOWN).add(List.of(), List::of);
         }
         else
         {
-            state = new ClusterState(memberId, clusterName, namesFor(exchange, shown))
-                .add(shown.leaderChanges(), shown::stateTables).add(cluster.get());
+            state = new ClusterState(memberId, clusterName, namesFor(exchange, running))
+                .add(running.leaderChanges(), running::stateTables).add(cluster.get());
         }
         PageServer.send(exchange, PageServer.OK, "application/json", state.toString());
     }
@@ -209,26 +209,26 @@ public final class MemberPages implements AutoCloseable
     }
 
     /** The liveness problem, which must be one that a restart may fix; null if there is none. */
-    private String problemOfLife()
+    private String livenessProblem()
     {
-        final NodeProcess shown = process;
-        return shown == null || shown.fault() == null ? null : "the member has stopped after a fault";
+        final NodeProcess running = process;
+        return running == null || running.fault() == null ? null : "the member has stopped after a fault";
     }
 
     /** The readiness problem: why clients cannot be served, or no other member should be stopped; null if ready. */
-    private String problemOfService()
+    private String readinessProblem()
     {
-        final NodeProcess shown = process;
-        if (shown == null || problemOfLife() != null)
+        final NodeProcess running = process;
+        if (running == null || livenessProblem() != null)
         {
-            return shown == null ? "the member is starting" : problemOfLife();
+            return running == null ? "the member is starting" : livenessProblem();
         }
-        final MemberMetrics metrics = shown.member().metrics();
-        if (!shown.takesPart())
+        final MemberMetrics metrics = running.member().metrics();
+        if (!running.takesPart())
         {
-            return "the member is waiting for " + StatusFormat.members(shown.membersNotMet());
+            return "the member is waiting for " + StatusFormat.members(running.membersNotMet());
         }
-        if (shown.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
+        if (running.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
             return "the member is stalled";
         }
@@ -240,15 +240,12 @@ public final class MemberPages implements AutoCloseable
         {
             return "the member has not caught up yet" + RISK;
         }
-        if (shown.survey() != null)
+        final String unreadiness = running.survey() == null ? "" : running.survey().unreadiness();
+        if (!unreadiness.isEmpty())
         {
-            final String unreadiness = shown.survey().unreadiness();
-            if (!unreadiness.isEmpty())
-            {
-                return unreadiness + RISK;
-            }
+            return unreadiness + RISK;
         }
-        if (shown.replicaManager() != null && !shown.replicaManager().hasCaughtUp())
+        if (running.replicaManager() != null && !running.replicaManager().hasCaughtUp())
         {
             return "the member's named logs have not caught up yet" + RISK;
         }

@@ -71,7 +71,7 @@ public final class MetricsPage implements MetricVisitor
         return this;
     }
 
-    /** Adds what is known of this process. */
+    /** Adds this process's CPU time, start time and resident memory, where they are known. */
     public MetricsPage process()
     {
         final ProcessHandle.Info process = ProcessHandle.current().info();
@@ -87,8 +87,7 @@ public final class MetricsPage implements MetricVisitor
         }
         catch (final IOException ex)
         {
-            // Only Linux has it.
-            return this;
+            // The resident memory is then left out. Only Linux has this file.
         }
         return this;
     }

@@ -96,7 +96,10 @@ final class NamedLogNumbers
         return lags(status).filter(note -> note.kind() == LogNote.Kind.UNKNOWN_LAG).count();
     }
 
-    /** An unknown lag must neither read as 0, nor hide the known lag of another group. */
+    /**
+     * The greatest known lag, or NaN if that is 0 and some lag is unknown: an unknown lag must neither read as 0, nor
+     * hide the known lag of another group.
+     */
     private static Number maxLag(final NamedLogsStatus status)
     {
         final long known = lags(status).mapToLong(LogNote::value).max().orElse(0);
@@ -112,7 +115,7 @@ final class NamedLogNumbers
         return Double.NaN;
     }
 
-    /** The labels contain names, so the caller must check access. */
+    /** Visits the metrics of each replica. The labels contain names of logs, so the caller must check access. */
     static void visitEach(final ReplicaManager manager, final NamedLogsStatus status, final MetricVisitor out)
     {
         // A log that was created again may still have its former replica here. The newer id comes last.

@@ -54,8 +54,9 @@ final class PageAccess
     }
 
     /**
-     * With a key file, names need a {@link PageToken}. Without one ({@code keys} is null), they are shown only to the
-     * member's own machine, whose users can read the whole log anyway, and not through a proxy there.
+     * Decides whether a request may see names. With a key file, names need a {@link PageToken}. Without one ({@code
+     * keys} is null), they are shown only to the member's own machine, whose users can read the whole log anyway, but
+     * not to a proxy on that machine.
      */
     static Names names(final Headers request, final InetAddress from, final Keys keys)
     {

@@ -17,7 +17,7 @@ import io.synod.support.Daemon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A read-only HTTP server: it accepts only GET and HEAD. The JDK's server is not used, because it holds a thread for
+ * A read-only HTTP server: it accepts only GET and HEAD. The JDK's server is not used, because it occupies a thread for
  * each incomplete request, and its limits are system properties that affect the whole application.
  */
 public final class PageServer implements AutoCloseable
@@ -25,7 +25,10 @@ public final class PageServer implements AutoCloseable
     public static final String TEXT = "text/plain; charset=utf-8";
     public static final int OK = 200;
     public static final int NOT_FOUND = 404;
-    /** All start at once: the system may not create a thread while another thread of the process waits for a disk. */
+    /**
+     * All handler threads start in advance: the operating system may block the creation of a thread while another
+     * thread of the process waits for a disk.
+     */
     private static final int HANDLER_THREADS = 4;
     private static final int BACKLOG = 1024;
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
@@ -45,8 +48,7 @@ public final class PageServer implements AutoCloseable
         loop = new ConnectionLoop(
             listener, timeoutNs, (exchange, onDone) -> threads.execute(() -> reply(exchange, pages, onDone)));
         threads.prestartAllCoreThreads();
-        loopThread = new Daemon(name).newThread(loop);
-        loopThread.start();
+        loopThread = Daemon.start(name, loop);
     }
 
     /**
@@ -145,21 +147,6 @@ public final class PageServer implements AutoCloseable
     {
         loop.stop();
         threads.shutdownNow();
-        boolean isInterrupted = false;
-        while (loopThread.isAlive())
-        {
-            try
-            {
-                loopThread.join();
-            }
-            catch (final InterruptedException ex)
-            {
-                isInterrupted = true;
-            }
-        }
-        if (isInterrupted)
-        {
-            Thread.currentThread().interrupt();
-        }
+        Daemon.joinUninterruptibly(loopThread);
     }
 }

@@ -9,7 +9,10 @@ import org.agrona.concurrent.Agent;
 /** Runs the syncer, feeder or applier of one log. The agent's first exception is a fault of that log. */
 class AgentTask extends Task
 {
-    /** Longer than the agents' own intervals for digests and for heartbeats to subscribers. */
+    /**
+     * How long the task gets ticks after its last work. This exceeds the agents' intervals for sending digests, and
+     * heartbeats to subscribers.
+     */
     private static final long LINGER_NS = 500_000_000L;
 
     private final Consumer<Throwable> faults;
@@ -60,6 +63,11 @@ class AgentTask extends Task
         stopped.complete(null);
     }
 
+    void onFault(final Throwable fault)
+    {
+        faults.accept(fault);
+    }
+
     @Override
     int work(final long nowNs)
     {
@@ -69,19 +77,19 @@ class AgentTask extends Task
             closeAgent();
             return 0;
         }
-        final Agent present = agent;
-        if (present == null || hasFailed)
+        final Agent current = agent;
+        if (current == null || hasFailed)
         {
             return 0;
         }
         try
         {
-            return step(present, nowNs);
+            return step(current, nowNs);
         }
         catch (final Throwable ex)
         {
             hasFailed = true;
-            faults.accept(ex);
+            onFault(ex);
             return 0;
         }
         finally
@@ -91,15 +99,15 @@ class AgentTask extends Task
         }
     }
 
-    private int step(final Agent present, final long nowNs) throws Exception
+    private int step(final Agent current, final long nowNs) throws Exception
     {
         if (!isStarted)
         {
             isStarted = true;
             workedNs = nowNs;
-            present.onStart();
+            current.onStart();
         }
-        final int workCount = present.doWork();
+        final int workCount = current.doWork();
         if (workCount > 0)
         {
             workedNs = nowNs;
@@ -130,7 +138,7 @@ class AgentTask extends Task
         }
         catch (final Throwable ex)
         {
-            faults.accept(ex);
+            onFault(ex);
         }
         finally
         {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import org.agrona.concurrent.Agent;
@@ -11,47 +10,41 @@ import io.synod.member.storage.StuckCallDetector;
 
 /**
  * Runs the applier of one log, whose state machine may never return. While the task is <i>detached</i>, the scheduler
- * skips it, and the thread that was in its step runs it alone. If it must stop meanwhile, it is <i>abandoned</i>.
+ * skips it, and the thread that was running it serves only this task. If a detached task must stop and its state
+ * machine does not return, it is <i>abandoned</i>: it loses access to the journal, and its thread is interrupted.
  */
 final class ApplierTask extends AgentTask
 {
     private final Consumer<Throwable> reports;
-    private final AtomicBoolean isAbandoned;
+    private volatile boolean isAbandoned;
     private volatile RevocableReader reader;
     /** Null unless the task is detached. */
     private volatile StuckCallDetector detached;
     private volatile long stepsAlone;
-    /** When the watchdog first saw the detached task stopping. This and the next field are guarded by its threads. */
+    /** When the watchdog first saw the detached task stopping. {@link ApplierThreads} guards these two fields. */
     private long stoppingNs;
     private boolean isSeenStopping;
 
     ApplierTask(final ApplierThreads threads, final Consumer<Throwable> faults, final Consumer<Throwable> reports)
     {
-        this(threads, faults, reports, new AtomicBoolean());
+        super(threads.scheduler, faults);
+        this.reports = reports;
     }
 
-    private ApplierTask(
-        final ApplierThreads threads,
-        final Consumer<Throwable> faults,
-        final Consumer<Throwable> reports,
-        final AtomicBoolean isAbandoned)
+    void start(final Agent applier, final RevocableReader newReader)
+    {
+        reader = newReader;
+        start(applier);
+    }
+
+    @Override
+    void onFault(final Throwable fault)
     {
         // An abandoned state machine is interrupted, and what it throws then is expected.
-        super(threads.scheduler, fault ->
+        if (!isAbandoned)
         {
-            if (!isAbandoned.get())
-            {
-                faults.accept(fault);
-            }
-        });
-        this.reports = reports;
-        this.isAbandoned = isAbandoned;
-    }
-
-    void start(final Agent applier, final RevocableReader itsReader)
-    {
-        reader = itsReader;
-        start(applier);
+            super.onFault(fault);
+        }
     }
 
     @Override
@@ -107,7 +100,7 @@ final class ApplierTask extends AgentTask
             isEnded = true;
             closeAgent();
         }
-        if (isAbandoned.get())
+        if (isAbandoned)
         {
             reader.close();
         }
@@ -116,13 +109,13 @@ final class ApplierTask extends AgentTask
     }
 
     /** Watches a detached task. If it must stop, and its state machine does not return in time, abandons it. */
-    void look(final Thread thread, final long nowNs)
+    void check(final Thread thread, final long nowNs)
     {
-        if (isAbandoned.get() || reader == null)
+        if (isAbandoned || reader == null)
         {
             return;
         }
-        detached.look((reader.progress() + stepsAlone) & Long.MAX_VALUE, nowNs);
+        detached.check((reader.progress() + stepsAlone) & Long.MAX_VALUE, nowNs);
         if (!isSeenStopping)
         {
             isSeenStopping = isStopping();
@@ -131,7 +124,7 @@ final class ApplierTask extends AgentTask
         if (isSeenStopping && (detached.isStuck() || nowNs - stoppingNs >= StuckCallDetector.STUCK_NS) &&
             reader.tryRevoke())
         {
-            isAbandoned.set(true);
+            isAbandoned = true;
             thread.interrupt();
             onStopped();
         }
@@ -139,10 +132,10 @@ final class ApplierTask extends AgentTask
 
     boolean isAbandoned()
     {
-        return isAbandoned.get();
+        return isAbandoned;
     }
 
-    /** Null unless the state machine is stuck. For any thread. */
+    /** Describes where the state machine is stuck; null if it is not. For any thread. */
     String stall()
     {
         final StuckCallDetector watch = detached;

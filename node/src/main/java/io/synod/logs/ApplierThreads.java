@@ -25,10 +25,13 @@ public final class ApplierThreads implements AutoCloseable
     /** With this many threads in slow or stuck state machines, the other logs wait until one returns. */
     static final int MAX_THREADS = 64;
 
-    /** The watchdog counts its checks, not time, so that a pause of the whole process is not taken for a slow step. */
-    static final int SLOW_LOOKS = 10;
+    /**
+     * A step is slow if it lasts this many checks. The watchdog counts checks, and not time, so that a pause of the
+     * whole process is not taken for a slow step.
+     */
+    static final int SLOW_CHECKS = 10;
 
-    private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long DETACHED = -1;
 
@@ -37,13 +40,13 @@ public final class ApplierThreads implements AutoCloseable
     private final String threadName;
     private final Consumer<Throwable> faults;
     /** The threads that run a detached task. Guarded by this, as are the following fields up to the volatile one. */
-    private final List<Worker> alone = new ArrayList<>();
+    private final List<Worker> detachedWorkers = new ArrayList<>();
     private Function<Sleeper, IdleStrategy> idleStrategies;
     private BooleanSupplier isFaulted;
-    /** Owns the scheduler; null if no thread does. */
+    /** The thread that runs the scheduler; null if no thread does. */
     private Worker shared;
     private long seenStep;
-    private int looks;
+    private int checks;
     private volatile boolean isClosing;
 
     /** {@code faults} receives errors that stop the node. */
@@ -70,35 +73,35 @@ public final class ApplierThreads implements AutoCloseable
         final Worker worker = new Worker(idleStrategies.apply(sleeper), isFaulted);
         worker.start();
         shared = worker;
-        looks = 0;
+        checks = 0;
     }
 
     /** The watchdog. Call this every 20 ms. */
-    public synchronized void look(final long nowNs)
+    public synchronized void check(final long nowNs)
     {
         if (shared != null)
         {
-            lookAtShared(nowNs);
+            checkShared(nowNs);
         }
-        if (shared == null && idleStrategies != null && !isClosing && alone.size() < MAX_THREADS)
+        if (shared == null && idleStrategies != null && !isClosing && detachedWorkers.size() < MAX_THREADS)
         {
             startShared();
         }
-        for (final Worker worker : alone)
+        for (final Worker worker : detachedWorkers)
         {
-            worker.task.look(worker, nowNs);
+            worker.task.check(worker, nowNs);
         }
     }
 
-    private void lookAtShared(final long nowNs)
+    private void checkShared(final long nowNs)
     {
         final long step = shared.steps.get();
-        looks = step == seenStep && step % 2 == 1 ? looks + 1 : 0;
+        checks = step == seenStep && step % 2 == 1 ? checks + 1 : 0;
         seenStep = step;
-        if (looks >= SLOW_LOOKS && shared.steps.compareAndSet(step, DETACHED))
+        if (checks >= SLOW_CHECKS && shared.steps.compareAndSet(step, DETACHED))
         {
             shared.task.detach(shared, nowNs);
-            alone.add(shared);
+            detachedWorkers.add(shared);
             shared = null;
         }
     }
@@ -106,13 +109,13 @@ public final class ApplierThreads implements AutoCloseable
     /** The number of threads that are in a slow or stuck state machine, including those of closed logs. */
     public synchronized int detachedThreads()
     {
-        return alone.size();
+        return detachedWorkers.size();
     }
 
     /** Whether state machines wait because the limit of threads is reached. */
     synchronized boolean isExhausted()
     {
-        return alone.size() >= MAX_THREADS;
+        return detachedWorkers.size() >= MAX_THREADS;
     }
 
     /** Whether the caller is one of these threads. */
@@ -123,11 +126,11 @@ public final class ApplierThreads implements AutoCloseable
 
     private synchronized void attach(final Worker worker)
     {
-        alone.remove(worker);
+        detachedWorkers.remove(worker);
         worker.task.attach();
     }
 
-    /** Closes all appliers, and abandons those that do not return within a few seconds. Then no journal is read. */
+    /** Closes all appliers, and abandons those that do not return within seconds, so that none reads a journal. */
     @Override
     public void close()
     {
@@ -139,17 +142,17 @@ public final class ApplierThreads implements AutoCloseable
         {
             scheduler.onThreadEnd();
         }
-        await(() -> alone.stream().allMatch(worker -> worker.task.isAbandoned()), deadlineNs);
+        await(() -> detachedWorkers.stream().allMatch(worker -> worker.task.isAbandoned()), deadlineNs);
     }
 
     /** Runs the watchdog while it waits, because the node's observer stops after a fault. */
     private void await(final BooleanSupplier isDone, final long deadlineNs)
     {
-        for (long pauseNs = LOOK_INTERVAL_NS / 32; ; pauseNs = Math.min(LOOK_INTERVAL_NS, 2 * pauseNs))
+        for (long pauseNs = CHECK_INTERVAL_NS / 32; ; pauseNs = Math.min(CHECK_INTERVAL_NS, 2 * pauseNs))
         {
             synchronized (this)
             {
-                look(System.nanoTime());
+                check(System.nanoTime());
                 if (isDone.getAsBoolean())
                 {
                     return;
@@ -175,12 +178,12 @@ public final class ApplierThreads implements AutoCloseable
         }
     }
 
-    /** A daemon, because it may never end. */
+    /** A thread that runs state machines. It is a daemon, because it may never end. */
     final class Worker extends Thread
     {
         private final IdleStrategy idle;
         private final BooleanSupplier isNodeFaulted;
-        /** Odd during a step. The watchdog and the end of the step race to change it. */
+        /** Counts the starts and ends of steps, so it is odd during one. The watchdog races the end to change it. */
         private final AtomicLong steps = new AtomicLong();
         /** The task of the current step. Published by {@link #steps}. */
         private ApplierTask task;

@@ -25,7 +25,8 @@ import io.synod.journal.WriteAhead;
 import io.synod.member.membership.ChecksummedText;
 
 /**
- * The directories {@code logs/<id>} of a node. Each holds what a member's directory holds, and the file {@code plan}:
+ * The directories {@code logs/<id>} of a node. Each has the same contents as a member's directory, and the file {@code
+ * plan}:
  * <pre>
  *   synod-log 1
  *   id 7
@@ -75,8 +76,7 @@ public final class LogDirectories
     /** The ids of the logs that have a plan, in ascending order. A directory without one was never opened. */
     public List<Integer> ids() throws IOException
     {
-        return names(ID).stream().map(Integer::valueOf)
-            .filter(id -> Files.exists(of(id).resolve(PLAN))).sorted().toList();
+        return allIds().stream().filter(id -> Files.exists(of(id).resolve(PLAN))).sorted().toList();
     }
 
     /** The ids of all directories, with or without a plan. */
@@ -113,11 +113,7 @@ public final class LogDirectories
         }
     }
 
-    /**
-     * Reads the plan of a log.
-     *
-     * @throws StorageFault if the file is damaged.
-     */
+    /** Reads the plan of a log. Throws {@link StorageFault} if the file is damaged. */
     public LogPlan read(final int id) throws IOException
     {
         final Path path = of(id).resolve(PLAN);
@@ -181,7 +177,8 @@ public final class LogDirectories
         }
     }
 
-    private void rename(final Path from, final Path to) throws IOException
+    /** Moves a directory into {@code logs}, atomically and durably. */
+    public void rename(final Path from, final Path to) throws IOException
     {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel parent = FileChannel.open(root, StandardOpenOption.READ))
@@ -237,8 +234,8 @@ public final class LogDirectories
      */
     WriteAhead openWriteAhead(final int nodesSegmentLength) throws IOException
     {
-        final Set<Integer> withJournal = names(ID).stream().map(Integer::valueOf)
-            .filter(id -> Files.isDirectory(journalOf(id))).collect(Collectors.toSet());
+        final Set<Integer> withJournal =
+            allIds().stream().filter(id -> Files.isDirectory(journalOf(id))).collect(Collectors.toSet());
         final int length = Math.max(MIN_WRITE_AHEAD_LENGTH, Math.min(WRITE_AHEAD_LENGTH, nodesSegmentLength / 4));
         return WriteAhead.open(DiskStorage.openSmall(root, new SharedDescriptors(2)), length,
             new SecureRandom().nextLong(), withJournal,

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
 
-/** Logs the leader changes and problems of named logs in summaries, whose rate does not depend on their number. */
+/** Logs summaries of the named logs' leader changes and problems, at a rate independent of the number of logs. */
 final class LogEvents
 {
     private static final long LEADERS_INTERVAL_NS = 10_000_000_000L;
     private static final long TROUBLES_INTERVAL_NS = 60_000_000_000L;
     /** Problems that end within this time are part of an ordinary restart or election. */
-    private static final long PATIENCE_NS = 10_000_000_000L;
-    private static final int NAMED = 3;
+    private static final long GRACE_NS = 10_000_000_000L;
+    private static final int MAX_NAMES = 3;
 
     private static final Map<Metric, String> CAUSES = new EnumMap<>(Map.of(
         Metric.ELECTIONS_SILENT, "the previous leader was silent",
@@ -33,12 +33,12 @@ final class LogEvents
 
     private final BiConsumer<Level, String> logger;
     private final Map<Metric, ReplicaTotal> elections = new EnumMap<>(Metric.class);
-    /** The logs that this member has begun to lead since the last line, by cause. */
+    /** The logs that this member has begun to lead since the last message, by cause. */
     private final Map<Metric, SortedSet<String>> won = new EnumMap<>(Metric.class);
     private OptionalLong leadersLoggedNs = OptionalLong.empty();
     private OptionalLong troublesLoggedNs = OptionalLong.empty();
     private OptionalLong troubledSinceNs = OptionalLong.empty();
-    /** The number of troubled logs in the last line. */
+    /** The number of troubled logs in the last message. */
     private int loggedTroubles;
 
     LogEvents(final BiConsumer<Level, String> logger)
@@ -47,7 +47,7 @@ final class LogEvents
         CAUSES.keySet().forEach(metric -> elections.put(metric, new ReplicaTotal(metric)));
     }
 
-    /** For any thread. */
+    /** The number of elections won, by cause. For any thread. */
     Map<Metric, Long> elections()
     {
         final Map<Metric, Long> totals = new EnumMap<>(Metric.class);
@@ -55,7 +55,7 @@ final class LogEvents
         return totals;
     }
 
-    void lookAtLeaders(final List<NamedReplica> running, final long nowNs)
+    void checkLeaders(final List<NamedReplica> running, final long nowNs)
     {
         elections.forEach((cause, total) -> total.update(running).forEach(log -> onElected(log.plan().name(), cause)));
         logLeaders(nowNs);
@@ -72,14 +72,14 @@ final class LogEvents
         {
             leadersLoggedNs = OptionalLong.of(nowNs);
             logger.accept(Level.INFO, won.entrySet().stream()
-                .map(same -> some(same.getValue()) + " (" + CAUSES.get(same.getKey()) + ")")
+                .map(same -> abbreviate(same.getValue()) + " (" + CAUSES.get(same.getKey()) + ")")
                 .collect(Collectors.joining("; ", "named logs: this member has become the leader of ", "")));
             won.clear();
         }
     }
 
-    /** The notes are sorted by severity. */
-    void lookAtTroubles(final List<LogNote> troubles, final long nowNs)
+    /** Logs a warning about lasting problems. The notes are sorted by severity. */
+    void checkTroubles(final List<LogNote> troubles, final long nowNs)
     {
         if (troubles.isEmpty())
         {
@@ -92,12 +92,12 @@ final class LogEvents
             return;
         }
         troubledSinceNs = OptionalLong.of(troubledSinceNs.orElse(nowNs));
-        if (troubles.size() != loggedTroubles && hasPassed(troubledSinceNs, PATIENCE_NS, nowNs) &&
+        if (troubles.size() != loggedTroubles && hasPassed(troubledSinceNs, GRACE_NS, nowNs) &&
             hasPassed(troublesLoggedNs, TROUBLES_INTERVAL_NS, nowNs))
         {
             loggedTroubles = troubles.size();
             troublesLoggedNs = OptionalLong.of(nowNs);
-            logger.accept(Level.WARNING, "named logs need attention: " + some(troubles.stream().map(note ->
+            logger.accept(Level.WARNING, "named logs need attention: " + abbreviate(troubles.stream().map(note ->
                 note.log() + " (" + note.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")").toList()) +
                 ". Run 'synod doctor' for the cause");
         }
@@ -108,9 +108,9 @@ final class LogEvents
         return sinceNs.isEmpty() || nowNs - sinceNs.getAsLong() >= durationNs;
     }
 
-    private static String some(final Collection<String> names)
+    private static String abbreviate(final Collection<String> names)
     {
-        return names.stream().limit(NAMED).collect(Collectors.joining(", ")) +
-            (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
+        return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", ")) +
+            (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
     }
 }

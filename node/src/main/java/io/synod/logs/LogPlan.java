@@ -7,7 +7,7 @@ import io.synod.LogOptions;
 import io.synod.protocol.MemberSet;
 
 /**
- * What a node needs to host a replica of a named log. It is stored with the replica, which therefore starts without the
+ * What a node needs to run a replica of a named log. It is stored with the replica, which therefore starts without the
  * catalog.
  *
  * @param id        the {@code groupId} of the log's frames.

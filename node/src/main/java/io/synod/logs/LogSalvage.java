@@ -21,7 +21,7 @@ import io.synod.retention.Survivor;
 
 /**
  * Sets the directories of a {@link ReplicaManager} aside, and rebuilds them for a recovery. The caller must not open or
- * delete a log while one of its futures is incomplete.
+ * delete a log while a future for that log is incomplete.
  */
 public final class LogSalvage
 {
@@ -37,7 +37,7 @@ public final class LogSalvage
         this.directories = directories;
     }
 
-    /** Call this once the stored logs are hosted. */
+    /** Finds the unused directories. Call this once the manager lists all stored logs. */
     void findLeftovers() throws IOException
     {
         leftovers.addAll(directories.idsSetAside());
@@ -50,7 +50,7 @@ public final class LogSalvage
         return List.copyOf(leftovers);
     }
 
-    /** Closes a hosted replica, and renames its directory. */
+    /** Closes an existing replica, and renames its directory. */
     public CompletableFuture<Void> setAside(final int id, final String cause)
     {
         final String name = manager.log(id).plan().name();

@@ -43,11 +43,11 @@ public final class LogSurvey implements Runnable
     /** The name in a note about all logs. No log can have it. */
     private static final String ALL_LOGS = "(all)";
 
-    /** Log 0 reports the alarms that concern the whole node. */
+    /** The alarms that are reported for each log. Log 0 reports the other kinds, which concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
 
-    /** The parts of a topic have a property that starts with this. */
+    /** The logs that make up a topic have a property that starts with this. */
     private static final String TOPIC_PROPERTY = "topic.";
 
     /** A log in the catalog. {@code isMissing} means that this node should join the log, but has no replica of it. */
@@ -56,7 +56,7 @@ public final class LogSurvey implements Runnable
     }
 
     /**
-     * What follows from this node's copy of the catalog.
+     * The findings from this node's copy of the catalog.
      *
      * @param notes       the logs without a majority, and those whose replica this node lacks.
      * @param unreadiness why another node should not be stopped now; empty if there is no reason.
@@ -122,8 +122,8 @@ public final class LogSurvey implements Runnable
         final List<NamedReplica> open = running.stream().filter(log -> log.plan().id() != LogPlan.CATALOG).toList();
         final List<LogNote> troubles = troubles(view, all, running, nowNs);
         commands.update(open);
-        events.lookAtLeaders(running, nowNs);
-        events.lookAtTroubles(troubles, nowNs);
+        events.checkLeaders(running, nowNs);
+        events.checkTroubles(troubles, nowNs);
         final List<NamedReplica> led = open.stream().filter(NamedReplica::isLeader).toList();
         final Stream<LogNote> lags = led.stream().flatMap(log -> log.lags().entrySet().stream()
             .map(lag -> new LogNote(
@@ -152,7 +152,7 @@ public final class LogSurvey implements Runnable
         final Map<Integer, Long> leaderless = new HashMap<>();
         all.stream().map(log -> troubleOf(log, nowNs, leaderless)).filter(Objects::nonNull).forEach(notes::add);
         leaderlessSinceNs = leaderless;
-        lookAtLags(running, notes, nowNs);
+        checkLags(running, notes, nowNs);
         if (manager.threads().appliers.isExhausted())
         {
             notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +
@@ -169,7 +169,7 @@ public final class LogSurvey implements Runnable
             .filter(note -> seen.add(note.log())).toList();
     }
 
-    private void lookAtLags(final List<NamedReplica> running, final List<LogNote> notes, final long nowNs)
+    private void checkLags(final List<NamedReplica> running, final List<LogNote> notes, final long nowNs)
     {
         for (final NamedReplica log : running)
         {
@@ -184,7 +184,7 @@ public final class LogSurvey implements Runnable
         replicaLags.endRound();
     }
 
-    /** Adds up the parts of each topic, because many partitions that are each small may fill the disk. */
+    /** Returns sizes, largest first. A topic's logs are added up: many small partitions may fill the disk. */
     private static List<LogSize> sizes(final List<NamedReplica> open)
     {
         final Map<LogSize, Long> sums = new HashMap<>();

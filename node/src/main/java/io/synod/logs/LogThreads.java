@@ -20,7 +20,7 @@ import io.synod.member.storage.SnapshotThreads;
 import io.synod.support.Daemon;
 import io.synod.transport.aeron.Sleeper;
 
-/** The threads that all named logs of a node share. The process runs the agents. */
+/** The threads that all named logs of a node share. {@code NodeProcess} starts the threads for {@link #agents}. */
 public final class LogThreads
 {
     private static final long AGENT_TICK_NS = 4_000_000L;
@@ -28,7 +28,7 @@ public final class LogThreads
     private static final long LONG_SLEEP_NS = SWEEP_NS / 10;
     private static final int VISITS = 64;
 
-    /** Opening a log mostly waits for fsync, and the file system can commit several at once. */
+    /** Logs are opened in parallel: that mostly waits for fsync, and the file system can batch several fsyncs. */
     private static final int DISK_THREADS = 4;
     private static final long DISK_THREAD_IDLE_S = 2;
 
@@ -50,9 +50,8 @@ public final class LogThreads
     private final List<SharedAgent> agents = new ArrayList<>();
     private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final int memberId;
-    private final Scheduler applierScheduler;
 
-    /** Null until the host starts. */
+    /** Null until the {@link ReplicaManager} starts. */
     volatile WriteAhead writeAhead;
     volatile DiskReserves reserves;
 
@@ -60,7 +59,6 @@ public final class LogThreads
     {
         memberId = context.node().memberId();
         final SharedSleeper applier = new SharedSleeper();
-        applierScheduler = applier.scheduler;
         appliers =
             new ApplierThreads(applier.scheduler, applier, "synod-logs-applier-" + memberId, context.nodeFaults());
         snapshots = new SnapshotThreads(memberId);
@@ -121,10 +119,10 @@ public final class LogThreads
         }
     }
 
-    /** The syncer comes first, because commands wait for it. */
+    /** All schedulers. The syncers' comes first, because commands wait for it. */
     Scheduler[] schedulers()
     {
-        return new Scheduler[]{syncers, applierScheduler, feeders};
+        return new Scheduler[]{syncers, appliers.scheduler, feeders};
     }
 
     /** The threads of the state machines, which the process must start and close. */
@@ -140,11 +138,11 @@ public final class LogThreads
     }
 
     /** Watches the threads that run the application's code. Call this every 20 ms. */
-    public void look()
+    public void check()
     {
         final long nowNs = clock.nanoTime();
-        appliers.look(nowNs);
-        snapshots.look(nowNs);
+        appliers.check(nowNs);
+        snapshots.check(nowNs);
     }
 
     /** The agents, each for a dedicated thread, in the order in which they must be closed. */

@@ -9,7 +9,6 @@ import java.util.List;
 import org.agrona.BitUtil;
 
 import io.synod.LogOptions;
-import io.synod.journal.DiskReserves;
 import io.synod.journal.JournalConfig;
 import io.synod.member.Member;
 import io.synod.member.config.LiveOptions;
@@ -32,7 +31,10 @@ public final class NamedConfig
     private static final int SEGMENT_LENGTH = 4 << 20;
     private static final int INDEX_PAGE_SLOTS = 1 << 13;
 
-    /** The minimum size of an atomic appender's target that has no retention. It must not override a later age. */
+    /**
+     * A retention size of at least this means "keep everything". It is the default for an atomic appender's target, and
+     * is ignored if the log has a retention age.
+     */
     private static final long EVERYTHING = 1L << 60;
     private static final String ATOMIC_TARGET = "atomic-target";
 
@@ -65,18 +67,12 @@ public final class NamedConfig
             node.readLeaseNs());
     }
 
-    /** Short segments that still hold two of the longest batches. Other sizes grow on demand, up to the node's. */
+    /** Uses short segments that still fit two of the longest batches. Other sizes grow on demand, up to the node's. */
     public static JournalConfig journal(final JournalConfig node, final Limits limits, final int id)
     {
         final int needed = Math.max(SEGMENT_LENGTH, BitUtil.findNextPositivePowerOfTwo(3 * limits.maxBatchLength()));
         return new JournalConfig(node.clusterId(), node.memberId(), id, Math.min(node.segmentLength(), needed),
             node.durability(), 0, Math.min(node.indexPageSlots(), INDEX_PAGE_SLOTS));
-    }
-
-    static DiskReserves reserves(final MemberConfig node, final Path directory)
-    {
-        return new DiskReserves(
-            directory, journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
     }
 
     /** The node's options with the log's own retention. */
@@ -94,8 +90,8 @@ public final class NamedConfig
     }
 
     /**
-     * Named logs reach their peers through the streams of log 0. Their memberships hold fixed addresses that are never
-     * resolved, so that a node can move without a membership change in every log.
+     * Named logs reach their peers through the streams of log 0. Their memberships contain fixed addresses that are
+     * never resolved, so that a node can move without a membership change in every log.
      */
     private static MemberAddresses placeholders(final long members)
     {

@@ -12,8 +12,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
 import io.synod.LogOptions;
@@ -83,12 +81,13 @@ public final class NamedReplica
         this.plan = plan;
         this.context = context;
         this.threads = threads;
-        replica = new ReplicaTask(threads, router, plan.id(), this::onRunningFault);
-        syncer = new AgentTask(threads.syncers, this::onRunningFault);
-        feeder = new AgentTask(threads.feeders, this::onRunningFault);
-        // The catalog must work whatever the other state machines do, so it runs where no application code does.
-        applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::onRunningFault) :
-            new ApplierTask(threads.appliers, this::onRunningFault, this::report);
+        replica = new ReplicaTask(threads, router, plan.id(), this::fail);
+        syncer = new AgentTask(threads.syncers, this::fail);
+        feeder = new AgentTask(threads.feeders, this::fail);
+        // The catalog must work whatever the other state machines do, so it runs on the feeders' thread, which runs no
+        // application code.
+        applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::fail) :
+            new ApplierTask(threads.appliers, this::fail, this::report);
         executor = new ReplicaExecutor(threads.background, this::report);
         // Registers the replica, so that early frames from other founders are buffered.
         replica.wake();
@@ -97,7 +96,6 @@ public final class NamedReplica
     /** Opens the files and starts the tasks. For a disk thread. The machine is null if the log has none. */
     void open(final MemberConfig config, final ReplicatedStateMachine machine)
     {
-        final NanoClock clock = SystemNanoClock.INSTANCE;
         isRestored = RestoreMark.read(config.directory()).origin() != 0;
         journal = Member.openJournal(config, threads.reserves, plan.id() == LogPlan.CATALOG);
         journal.shareForces(threads.writeAhead, replica::wake);
@@ -114,16 +112,19 @@ public final class NamedReplica
             mailbox.limit().share(context.heap());
         }
         duty = newDuty(config, mailbox);
-        syncer.start(member.newSyncer(clock, replica::wake));
-        feeder.start(member.newFeeder(machine != null, clock, replica::wake));
+        syncer.start(member.newSyncer( replica::wake));
+        feeder.start(member.newFeeder( replica::wake));
         if (machine != null)
         {
-            startApplier(machine, mailbox, clock);
+            startApplier(machine, mailbox);
         }
         replica.start(member, duty);
     }
 
-    /** The membership comes from the directory, so a rejection means that its journal was lost or exchanged. */
+    /**
+     * Creates the duty. The membership comes from the directory, so a {@link ConfigException} means that the journal
+     * was lost or swapped.
+     */
     private MemberDuty newDuty(final MemberConfig config, final ApplierMailbox mailbox)
     {
         try
@@ -137,10 +138,10 @@ public final class NamedReplica
         }
     }
 
-    private void startApplier(final ReplicatedStateMachine machine, final ApplierMailbox mailbox, final NanoClock clock)
+    private void startApplier(final ReplicatedStateMachine machine, final ApplierMailbox mailbox)
     {
-        final RevocableReader reader = member.newRevocableReader();
-        final Agent agent = member.newApplier(reader, machine, mailbox, context.divergences(), clock);
+        final RevocableReader reader = new RevocableReader(member.newReader());
+        final Agent agent = member.newApplier(reader, machine, mailbox, context.divergences());
         if (!isMachineTrusted)
         {
             mailbox.keepOffReplicaThread();
@@ -226,8 +227,11 @@ public final class NamedReplica
         return inSnapshot != null ? inSnapshot : executor.stall(nowNs);
     }
 
-    /** A failed disk, or a JVM without memory, stops the whole node, and not only this log. */
-    private void onRunningFault(final Throwable thrown)
+    /**
+     * Stops the replica because of an exception, for example of its state machine. A failed disk, or a JVM without
+     * memory, stops the whole node, and not only this log.
+     */
+    public void fail(final Throwable thrown)
     {
         final Throwable error =
             thrown instanceof AgentTerminationException && thrown.getCause() != null ? thrown.getCause() : thrown;
@@ -247,9 +251,9 @@ public final class NamedReplica
         if (fault.compareAndSet(null, error))
         {
             // No error to report: a new node that finds an existing catalog, instead of founding one, joins it next.
-            final boolean isLate = plan.id() == LogPlan.CATALOG && !plan.isJoining() && duty != null &&
+            final boolean isLateFounder = plan.id() == LogPlan.CATALOG && !plan.isJoining() && duty != null &&
                 !takesPart() && error instanceof ConfigException;
-            if (!isRemoved() && !isLate)
+            if (!isRemoved() && !isLateFounder)
             {
                 context.reports().accept(new IllegalStateException("this member's replica of log " + plan.name() +
                     (isDamaged() ? " is damaged, and will be replaced once the other replicas have a leader: " :
@@ -355,8 +359,8 @@ public final class NamedReplica
     }
 
     /**
-     * Whether the replica is opening its files or replaying its journal, and not waiting for other members. A restored
-     * replica that waits counts too, because it must not be mistaken for an empty one.
+     * Whether the replica is opening its files or replaying its journal, and not waiting for other members. It is also
+     * true of a restored replica that waits, because it must not be mistaken for an empty one.
      */
     public boolean isRecovering()
     {
@@ -370,18 +374,12 @@ public final class NamedReplica
         replica.wake();
     }
 
-    /** Stops the replica from another thread, for example because of an exception of its state machine. */
-    public void fail(final Throwable error)
-    {
-        onRunningFault(error);
-    }
-
     public boolean isLeader()
     {
         return !ended.isDone() && metrics.get(Metric.ROLE) == Role.LEADER.ordinal();
     }
 
-    /** The lags that the state machine has reported, by reader. It may change the map at any time. */
+    /** The lags that the state machine has reported, by reader. The machine may change the map at any time. */
     public Map<String, Long> lags()
     {
         return lags;

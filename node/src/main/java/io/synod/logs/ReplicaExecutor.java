@@ -32,7 +32,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
         this.reports = reports;
     }
 
-    /** Needs no shutdown: the thread ends when no task is left. */
+    /** Creates the node's executor. It needs no shutdown: its thread ends when no task is left. */
     static ScheduledExecutorService newThread(final int memberId)
     {
         final ScheduledThreadPoolExecutor executor =
@@ -43,7 +43,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
         return executor;
     }
 
-    /** Null unless a task is stuck. For any thread. */
+    /** Describes where a task is stuck; null if none is. For any thread. */
     String stall(final long nowNs)
     {
         final StuckCallDetector watch = running;
@@ -51,7 +51,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
         {
             return null;
         }
-        watch.look(0, nowNs);
+        watch.check(0, nowNs);
         return watch.stall();
     }
 

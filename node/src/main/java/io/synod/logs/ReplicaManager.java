@@ -2,6 +2,7 @@
 package io.synod.logs;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,12 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.applier.HeapBudget;
 import io.synod.failure.Reason;
+import io.synod.journal.DiskReserves;
 import io.synod.journal.DiskStorage;
 import io.synod.journal.StorageFault;
 import io.synod.member.Member;
 import io.synod.member.config.LiveOptions;
+import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
@@ -33,8 +36,8 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * The replicas of named logs on this node. It starts those that have a directory, and opens and deletes others on
- * request. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
+ * The replicas of named logs on this node. It starts the replicas that have a directory, and opens and deletes others
+ * on request. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
  */
 public final class ReplicaManager
 {
@@ -108,12 +111,15 @@ public final class ReplicaManager
     public synchronized void start(final Function<NamedReplica, ReplicatedStateMachine> newMachines)
     {
         machines = newMachines;
+        final MemberConfig node = context.node();
+        final Path root = directories.of(LogPlan.CATALOG).getParent();
         try
         {
-            DiskStorage.makeDirectory(directories.of(LogPlan.CATALOG).getParent());
+            DiskStorage.makeDirectory(root);
             directories.finishDeletions();
-            threads.writeAhead = directories.openWriteAhead(context.node().journal().segmentLength());
-            threads.reserves = NamedConfig.reserves(context.node(), directories.of(LogPlan.CATALOG).getParent());
+            threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength());
+            threads.reserves = new DiskReserves(
+                root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
             for (final int id : directories.ids())
             {
                 startStored(id);
@@ -123,7 +129,7 @@ public final class ReplicaManager
         }
         catch (final IOException ex)
         {
-            throw new StorageFault(directories.of(LogPlan.CATALOG).getParent().toString(), StorageFault.NO_POSITION,
+            throw new StorageFault(root.toString(), StorageFault.NO_POSITION,
                 "cannot be opened: " + ex, ex);
         }
     }
@@ -132,7 +138,7 @@ public final class ReplicaManager
     {
         try
         {
-            host(directories.read(id), () -> {});
+            startReplica(directories.read(id), () -> {});
         }
         catch (final IOException | StorageFault | IllegalArgumentException ex)
         {
@@ -141,8 +147,8 @@ public final class ReplicaManager
     }
 
     /**
-     * Hosts a replica, and creates its directory if needed. A log that is already hosted keeps its plan, even after a
-     * fault. The future completes when the files are open, which is before the replica participates.
+     * Opens a replica, and creates its directory if needed. An existing replica keeps its plan, even after a fault. The
+     * future completes when the files are open, which is before the replica participates.
      */
     public CompletableFuture<Void> open(final LogPlan plan)
     {
@@ -161,22 +167,16 @@ public final class ReplicaManager
             return deletion.thenCompose(done -> open(plan, preparation));
         }
         final NamedReplica known = logs.get(plan.id());
-        return (known == null ? host(plan, preparation) : known).opened().copy();
+        return (known == null ? startReplica(plan, preparation) : known).opened().copy();
     }
 
-    /**
-     * Like {@link #open}, but first closes a replica that is hosted. The replica keeps its files, and uses the new
-     * plan.
-     */
+    /** Like {@link #open}, but first closes an existing replica, which keeps its files and uses the new plan. */
     public CompletableFuture<Void> reopen(final LogPlan plan)
     {
         return reopen(plan, () -> directories.write(plan));
     }
 
-    /**
-     * {@code preparation} must leave a directory with the plan. If it throws, the new replica fails with that
-     * exception.
-     */
+    /** {@code preparation} must leave a directory with the plan. If it throws, the new replica fails. */
     synchronized CompletableFuture<Void> reopen(final LogPlan plan, final FileWork preparation)
     {
         final NamedReplica old = logs.get(plan.id());
@@ -192,11 +192,11 @@ public final class ReplicaManager
     private synchronized CompletableFuture<Void> replace(
         final NamedReplica old, final LogPlan plan, final FileWork preparation)
     {
-        final boolean isHosted = !isClosing && !deletions.containsKey(plan.id()) && old.equals(logs.get(plan.id()));
-        return isHosted ? host(plan, preparation).opened().copy() : open(plan, preparation);
+        final boolean isCurrent = !isClosing && !deletions.containsKey(plan.id()) && old.equals(logs.get(plan.id()));
+        return isCurrent ? startReplica(plan, preparation).opened().copy() : open(plan, preparation);
     }
 
-    private NamedReplica host(final LogPlan plan, final FileWork preparation)
+    private NamedReplica startReplica(final LogPlan plan, final FileWork preparation)
     {
         final Function<NamedReplica, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final NamedReplica log = new NamedReplica(plan, context, threads, router);
@@ -221,7 +221,7 @@ public final class ReplicaManager
     }
 
     /**
-     * Gives a hosted replica new options, and only then stores them in its plan, because a full disk needs the shorter
+     * Gives a replica new options, and only then stores them in its plan, because a full disk needs the shorter
      * retention first. The caller must not open or delete the log until the future completes.
      */
     public synchronized CompletableFuture<Void> alter(final NamedReplica log, final LogOptions newOptions)
@@ -309,15 +309,15 @@ public final class ReplicaManager
         return List.copyOf(logs.values());
     }
 
-    /** Returns null if this node does not host the log. */
+    /** Returns null if this node has no replica of the log. */
     public NamedReplica log(final int id)
     {
         return logs.get(id);
     }
 
     /**
-     * Whether the replicas have caught up since the node started. Failed replicas do not count, and after half a minute
-     * neither do those that have no leader or are stuck: one log must not keep the node from being ready.
+     * Whether the replicas have caught up since the node started. Failed replicas are ignored, and after half a minute
+     * so are replicas that have no leader or are stuck: one log must not keep the node from being ready.
      */
     public boolean hasCaughtUp()
     {
@@ -344,12 +344,6 @@ public final class ReplicaManager
         return nodeMetrics;
     }
 
-    /** Stops the node because of a fault that concerns all logs. */
-    public void stopNode(final Throwable fault)
-    {
-        context.nodeFaults().accept(fault);
-    }
-
     /** Applies reloaded options of the node. May wait for the disk. */
     public void use(final LiveOptions newOptions)
     {
@@ -371,7 +365,7 @@ public final class ReplicaManager
             logs.values().stream().map(NamedReplica::member).anyMatch(member -> member != null && member.isHandling());
     }
 
-    /** Rejects further changes, and hands over the leadership of all logs. Each latch opens when one is done. */
+    /** Rejects further changes, and hands over the leadership of all logs. Returns a latch for each handover. */
     public List<CountDownLatch> startLeaving()
     {
         synchronized (this)

@@ -21,7 +21,7 @@ public final class ReplicaRouter
     private static final long SWEEP_NS = 10_000_000_000L;
 
     private static final int MAX_CAMPAIGNS = 32;
-    private static final int CROWD = 4;
+    private static final int MANY_VISITS = 4;
 
     final FrameSink peers;
     final SleepingReplicas replicas;
@@ -56,7 +56,7 @@ public final class ReplicaRouter
         }
     }
 
-    /** Handles a frame from a peer. The frame is dropped if this node does not host the log. */
+    /** Handles a frame from a peer. The frame is dropped if this node has no replica of the log. */
     public void onPeerFrame(final int id, final DirectBuffer buffer, final int offset, final int length)
     {
         if (id == PulseChannel.GROUP_ID && PeerAdapter.templateId(buffer, offset, length) == PulseChannel.TEMPLATE_ID)
@@ -115,7 +115,7 @@ public final class ReplicaRouter
     /** Whether the last step has visited so many replicas that their frames may fill more than a datagram. */
     public boolean isCrowded()
     {
-        return replicas.scheduler.visits() >= CROWD;
+        return replicas.scheduler.visits() >= MANY_VISITS;
     }
 
     /** The most entries in flight among the leaders that the last step has visited. */

@@ -16,7 +16,10 @@ import io.synod.transport.FrameSink;
 /** The work of a named log's replica on the replica thread. Its first exception is a fault of that log. */
 final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.Entry
 {
-    /** A command gets the time of the replica's last step, which must be as recent as for log 0. */
+    /**
+     * A command is stamped with the time of the replica's last step, so the replica steps first if that is older than
+     * this. The time is then as accurate as for log 0.
+     */
     private static final long MAX_CLOCK_AGE_NS = 1_000_000L;
 
     private final ReplicaRouter router;
@@ -27,8 +30,8 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     private Member member;
     /** Null until the log is open. Written after {@link #member}. */
     private volatile MemberDuty duty;
-    /** Null until the log stops; then the other tasks, which must stop before the streams are closed. */
-    private volatile CompletableFuture<Void> others;
+    /** Null until the log stops. Completes when its other tasks have stopped, after which the streams may be closed. */
+    private volatile CompletableFuture<Void> othersStopped;
     private volatile boolean hasFailed;
     private boolean isQueued;
     private boolean hasTurn;
@@ -53,7 +56,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     /** Returns a future that completes when no thread uses the replica, and its streams are closed. */
     CompletableFuture<Void> stop(final CompletableFuture<Void> otherTasks)
     {
-        others = otherTasks;
+        othersStopped = otherTasks;
         wake();
         return otherTasks.thenCompose(done ->
         {
@@ -70,10 +73,10 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
 
     private boolean isRunning()
     {
-        return !hasFailed && others == null;
+        return !hasFailed && othersStopped == null;
     }
 
-    /** Whether the replica waits for its files or for its turn to start. Either wakes it. */
+    /** Whether the replica waits for its files or for its turn to start. Either event wakes it. */
     private boolean isWaiting()
     {
         return duty == null || isQueued;
@@ -204,25 +207,25 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
 
     private int stepMember(final long nowNs)
     {
-        final MemberDuty present = duty;
-        final int workCount = present.prepare(nowNs) + present.doWork(nowNs, router.timeNs());
-        if (present.tailPosition() != tailPosition)
+        final MemberDuty current = duty;
+        final int workCount = current.prepare(nowNs) + current.doWork(nowNs, router.timeNs());
+        if (current.tailPosition() != tailPosition)
         {
-            tailPosition = present.tailPosition();
+            tailPosition = current.tailPosition();
             member.syncer().wake();
         }
-        if (present.isActive())
+        if (current.isActive())
         {
             router.onActive();
         }
-        router.onUndecided(present.undecidedSlots());
+        router.onUndecided(current.undecidedSlots());
         return workCount;
     }
 
     private void stop()
     {
         onStopped();
-        if (isEnded || others == null || !others.isDone() || starting != null && starting.isStepping())
+        if (isEnded || othersStopped == null || !othersStopped.isDone() || starting != null && starting.isStepping())
         {
             return;
         }

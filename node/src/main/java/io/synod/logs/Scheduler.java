@@ -10,9 +10,10 @@ import org.agrona.collections.ArrayListUtil;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Runs the tasks of many logs on one thread, in turn, and visits only those that may have work: the tasks that were
- * woken, those that had work at their last visit, and at each tick those that need ticks or whose alarm is due. A
- * task joins when it is first woken. Takes no lock, and allocates only when the number of tasks grows.
+ * Runs the tasks of many logs on one thread, round-robin. A <i>visit</i> runs one step of a task. Only tasks that may
+ * have work are visited: those that were woken, those that had work at their last visit, and at each periodic
+ * <i>tick</i> those that need ticks or whose alarm is due. A slow <i>sweep</i> visits all tasks. A task joins when it
+ * is first woken. Takes no lock, and allocates only when the number of tasks grows.
  */
 final class Scheduler
 {
@@ -56,7 +57,7 @@ final class Scheduler
         this.sweepNs = sweepNs;
     }
 
-    /** For any thread. */
+    /** Schedules a visit. For any thread. */
     void wake(final Task task)
     {
         if (!task.isWoken.getAndSet(true))

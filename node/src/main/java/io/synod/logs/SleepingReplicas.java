@@ -13,19 +13,21 @@ import io.synod.transport.PulseChannel;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * The replicas of a node's named logs, and the pulses that let them sleep ({@code docs/internals/idle-logs.md}). Has no
- * thread, socket or clock, so the simulator runs it too.
+ * Runs the replicas of a node's named logs, and lets idle ones sleep. Nodes exchange <i>pulses</i>, each of which
+ * replaces the heartbeats of all sleeping logs ({@code docs/internals/idle-logs.md}). Has no thread, socket or clock,
+ * so the simulator runs it too.
  */
 public final class SleepingReplicas
 {
     private static final int TICKS_PER_HEARTBEAT = 6;
 
     /**
-     * Low enough that a step sends no more frames than the media driver and the peers process in one of their steps.
+     * The maximum number of replicas per step. It is low enough that a step sends no more frames than the media driver
+     * and the peers process in one of their steps.
      */
     private static final int VISITS = 64;
 
-    /** After a peer's change, this many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
+    /** When a peer is lost or returns, this many sleeping replicas are woken per heartbeat interval: 2,500 a second. */
     private static final int WAKE_UPS_PER_HEARTBEAT = 150;
 
     final Scheduler scheduler;
@@ -95,7 +97,10 @@ public final class SleepingReplicas
         tasks.remove(task.logId, task);
     }
 
-    /** Spreads the wake-ups, which limits the campaigns that compete for the disk at one time. */
+    /**
+     * Wakes the sleeping replicas that know a peer. The wake-ups are spread over time, which limits the campaigns that
+     * compete for the disk at one time.
+     */
     private void wakeAll(final int peer, final long firstDelayNs)
     {
         long delayNs = firstDelayNs;
@@ -120,7 +125,7 @@ public final class SleepingReplicas
         @Override
         public void onLost(final int peer)
         {
-            // The logs that clients use are awake, and hold their elections first.
+            // The logs that clients use are awake, and run their elections first.
             wakeAll(peer, timing.leaderTimeoutNs() / 2);
         }
 

@@ -33,7 +33,7 @@ public abstract class SleepingTask extends Task
     /** After a step without work: for how long no step is needed, as in {@link Replica#restNs}. */
     protected abstract long restNs();
 
-    /** What {@link Replica#enableStandingHeartbeats} needs. */
+    /** The links on which the node's pulses replace this replica's heartbeats. */
     public final StandingLinks standing()
     {
         return standing;
@@ -53,7 +53,7 @@ public abstract class SleepingTask extends Task
         }
     }
 
-    /** Call this when the replica has stopped. Its peers then stop counting this node's pulses for it. */
+    /** Call this when the replica has stopped. Its peers then no longer take this node's pulses as its heartbeats. */
     public final void onStopped()
     {
         if (!isStopped)

@@ -15,13 +15,13 @@ final class StartQueue
     static final int MAX_STARTING = 32;
 
     /** A replica that has not settled within this time no longer blocks the others. */
-    static final long PATIENCE_NS = 10_000_000_000L;
+    static final long SETTLE_TIMEOUT_NS = 10_000_000_000L;
 
     interface Entry
     {
         void onTurn();
 
-        /** Whether it knows a leader, sleeps, or has stopped. */
+        /** Whether the replica knows a leader, sleeps, or has stopped. */
         boolean hasSettled();
     }
 
@@ -42,7 +42,7 @@ final class StartQueue
     {
         for (int i = starting.size() - 1; i >= 0; i--)
         {
-            if (starting.get(i).replica.hasSettled() || nowNs - starting.get(i).timeNs >= PATIENCE_NS)
+            if (starting.get(i).replica.hasSettled() || nowNs - starting.get(i).timeNs >= SETTLE_TIMEOUT_NS)
             {
                 ArrayListUtil.fastUnorderedRemove(starting, i);
             }

@@ -75,7 +75,7 @@ final class StartingReplica
         outgoing.add(new Outgoing(to, new UnsafeBuffer(copy)));
     }
 
-    /** Sends the buffered frames. One that is back-pressured is dropped, and its sender retries. */
+    /** Sends the buffered frames. A frame that is back-pressured is dropped, and its sender retries. */
     void send(final FrameSink peers)
     {
         for (Outgoing next = outgoing.poll(); next != null; next = outgoing.poll())

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Hosts the replicas of named logs in a node, on threads that they share.
+ * Runs the replicas of named logs in a node, on threads that they share.
  *
  * <pre>
  *   ReplicaManager ---&gt; NamedReplica ---&gt; ReplicaTask     a Member's duty, on the replica thread

@@ -27,7 +27,7 @@ import io.synod.transport.client.BatchCursor;
 public final class Applier
 {
     private static final long SKIP_PRIME = 0x100000001b3L;
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     private final EntryReader reader;
     private final ReplicatedStateMachine machine;
@@ -53,14 +53,10 @@ public final class Applier
     private boolean isAnswered;
     private long machineDigest;
 
-    /**
-     * The digest of all skipped commands and timers. It is mixed into each digest, so that members detect differing
-     * skip lists.
-     */
+    /** The digest of all skipped commands and timers. Each digest includes it, to detect differing skip lists. */
     private long skippedDigest;
 
     /**
-     * Starts before the first command.
      *
      * @param digests keeps the digests of the machine's state.
      * @param skips   commands and timers that the machine does not get.
@@ -114,8 +110,8 @@ public final class Applier
     }
 
     /**
-     * Returns false if there is no space for replies. The entry is then read again later, and resumed at the next
-     * command.
+     * Applies the current entry. Returns false if there is no space for replies. The entry is then read again later,
+     * and resumed at the next command.
      */
     private boolean apply()
     {
@@ -173,16 +169,19 @@ public final class Applier
         }
         else
         {
-            handOver(sequence);
+            callMachine(sequence);
         }
         digests.onApplied(sequence, machineDigest ^ skippedDigest);
         if (!isAnswered)
         {
-            sendResult(NOTHING, 0, 0);
+            sendResult(EMPTY, 0, 0);
         }
     }
 
-    /** A client that has asked for answers gets all of them, including those from before this member led. */
+    /**
+     * Caches and sends a reply. A client that has asked for answers gets all of them, including empty ones, and answers
+     * from before this member led.
+     */
     private void sendResult(final DirectBuffer buffer, final int offset, final int length)
     {
         final long session = batch.sessionId();
@@ -196,7 +195,7 @@ public final class Applier
         }
     }
 
-    private void handOver(final long sequence)
+    private void callMachine(final long sequence)
     {
         try
         {
@@ -218,7 +217,10 @@ public final class Applier
         }
     }
 
-    /** Runs before the timers that have become due since the backup, because those may issue numbers too. */
+    /**
+     * Notifies the machine that the log was restored from a backup. This runs before the timers that have become due
+     * since the backup, because they too may hand out numbers that the machine must now skip.
+     */
     private void applyRestored()
     {
         try
@@ -252,7 +254,7 @@ public final class Applier
         }
     }
 
-    /** Skipping a command does not help if the whole state has outgrown the heap. */
+    /** Advice for an {@link OutOfMemoryError}: skipping does not help if the whole state has outgrown the heap. */
     private static String memoryAdvice(final Throwable thrown)
     {
         return thrown instanceof OutOfMemoryError ?
@@ -291,10 +293,7 @@ public final class Applier
         stopSlot = Math.max(slot, isWithinEntry ? nextSlot : nextSlot - 1);
     }
 
-    /**
-     * Whether all entries up to the slot of {@link #stopAfter} are applied. False if that was not called since the last
-     * snapshot.
-     */
+    /** Whether {@link #stopAfter} was called since the last snapshot, and all entries through its slot are applied. */
     public boolean isStopped()
     {
         return nextSlot > stopSlot;
@@ -317,7 +316,7 @@ public final class Applier
 
     /**
      * Replaces the whole state with a snapshot's, and resumes after its slot. Cancels {@link #stopAfter}. The stream
-     * must hold exactly what {@link MachineState#writeTo} wrote; it is not closed.
+     * must contain exactly what {@link MachineState#writeTo} wrote; it is not closed.
      *
      * @throws IOException if {@code in} throws it, or does not start like a snapshot.
      * @throws StateMachineFault if the machine throws anything, or leaves data unread. After either exception another
@@ -326,16 +325,16 @@ public final class Applier
     public void restore(final InputStream in) throws IOException
     {
         final MachineInput buffered = new MachineInput(in);
-        final ApplierState host = ApplierState.read(new DataInputStream(buffered));
+        final ApplierState state = ApplierState.read(new DataInputStream(buffered));
         isStateWhole = false;
-        restoreMachine(buffered, host);
-        timers.replaceBy(host.timers());
-        answers.replaceBy(host.answers());
-        digests.onRestored(host.lastSequence());
-        machineDigest = host.machineDigest();
-        skippedDigest = host.skippedDigest();
-        timeNs = host.timeNs();
-        nextSlot = host.appliedThrough() + 1;
+        restoreMachine(buffered, state);
+        timers.replaceBy(state.timers());
+        answers.replaceBy(state.answers());
+        digests.onRestored(state.lastSequence());
+        machineDigest = state.machineDigest();
+        skippedDigest = state.skippedDigest();
+        timeNs = state.timeNs();
+        nextSlot = state.appliedThrough() + 1;
         timedSlot = Slot.NONE;
         stopSlot = Long.MAX_VALUE;
         isStateWhole = true;
@@ -350,7 +349,7 @@ public final class Applier
         return isStateWhole;
     }
 
-    private void restoreMachine(final MachineInput in, final ApplierState host) throws IOException
+    private void restoreMachine(final MachineInput in, final ApplierState state) throws IOException
     {
         final boolean isLeftUnread;
         try
@@ -366,19 +365,19 @@ public final class Applier
         catch (final Throwable ex)
         {
             in.throwFailure();
-            throw restoreFault("threw " + ex + " while restoring", host, ex);
+            throw restoreFault("threw " + ex + " while restoring", state, ex);
         }
         in.throwFailure();
         if (isLeftUnread)
         {
-            throw restoreFault("did not read all of", host, null);
+            throw restoreFault("did not read all of", state, null);
         }
     }
 
-    private static StateMachineFault restoreFault(final String what, final ApplierState host, final Throwable cause)
+    private static StateMachineFault restoreFault(final String what, final ApplierState state, final Throwable cause)
     {
-        return new StateMachineFault(host.lastSequence(), "the state machine " + what + " the snapshot at slot " +
-            host.appliedThrough() + " (command " + host.lastSequence() + "). Its method restore must read exactly " +
+        return new StateMachineFault(state.lastSequence(), "the state machine " + what + " the snapshot at slot " +
+            state.appliedThrough() + " (command " + state.lastSequence() + "). Its method restore must read exactly " +
             "what its snapshots contain, including snapshots of its earlier versions: fix it, and restart the " +
             "member", cause);
     }

@@ -78,9 +78,7 @@ public final class DigestHistory
         return lastSequence;
     }
 
-    /**
-     * Whether the digest after a command is known. It is not if the command is unapplied, too old, or in a snapshot.
-     */
+    /** Whether the digest after a command is known: false if the command is unapplied, too old, or in a snapshot. */
     public boolean has(final long sequence)
     {
         return sequence > restoredThrough && sequence <= lastSequence && sequence > lastSequence - capacity;

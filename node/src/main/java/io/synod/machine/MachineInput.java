@@ -13,7 +13,7 @@ import org.agrona.LangUtil;
  */
 final class MachineInput extends InputStream
 {
-    /** The smallest buffer that streams of the JDK read into. */
+    /** The smallest buffer that the JDK's streams use. A shorter read shows that the machine does not buffer. */
     private static final int SMALLEST_BUFFER = 512;
 
     private final InputStream in;

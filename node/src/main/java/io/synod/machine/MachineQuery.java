@@ -12,7 +12,7 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
     private final ReplicatedStateMachine machine;
     private final Applier applier;
     private final DigestHistory digests;
-    /** Ends with the query, and is emptied after the call, as for commands. */
+    /** A view that ends where the query ends, and is emptied after the call, as in {@link AppliedCommand}. */
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     private int offset;
     private int length;
@@ -26,31 +26,6 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
         this.digests = digests;
     }
 
-    /**
-     * As {@link #ask}, but lets the query wait if the machine wants that. Returns false if the query is to be asked
-     * again when the state has changed.
-     *
-     * @throws RuntimeException if the machine throws it.
-     */
-    public boolean askOrWait(
-        final DirectBuffer buffer,
-        final int newOffset,
-        final int newLength,
-        final ReplicatedStateMachine.Reply reply)
-    {
-        mayWait = true;
-        isWaiting = false;
-        try
-        {
-            ask(buffer, newOffset, newLength, reply);
-        }
-        finally
-        {
-            mayWait = false;
-        }
-        return !isWaiting;
-    }
-
     @Override
     public boolean waitForChange()
     {
@@ -61,19 +36,32 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
     /**
      * Passes a query to the machine, whose reply, if it gives one, goes to {@code reply}.
      *
+     * @param isWaitAllowed whether the machine may defer the query.
+     * @return false if the machine has deferred the query, which is then to be asked again when the state has changed.
      * @throws RuntimeException if the machine throws it.
      */
-    public void ask(
+    public boolean ask(
         final DirectBuffer buffer,
         final int newOffset,
         final int newLength,
+        final boolean isWaitAllowed,
         final ReplicatedStateMachine.Reply reply)
     {
         bytes.wrap(buffer, 0, newOffset + newLength);
         offset = newOffset;
         length = newLength;
-        machine.onQuery(this, reply);
+        mayWait = isWaitAllowed;
+        isWaiting = false;
+        try
+        {
+            machine.onQuery(this, reply);
+        }
+        finally
+        {
+            mayWait = false;
+        }
         bytes.wrap(bytes, 0, 0);
+        return !isWaiting;
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.synod.ReplicatedStateMachine;
  */
 public final class MachineState implements Closeable
 {
-    private final ApplierState host;
+    private final ApplierState applierState;
     private final ReplicatedStateMachine.Snapshot snapshot;
     private final boolean isFrozen;
     /** What the machine threw when the snapshot was taken, or null. */
@@ -27,19 +27,19 @@ public final class MachineState implements Closeable
     private volatile MachineOutput writing;
 
     private MachineState(
-        final ApplierState host,
+        final ApplierState applierState,
         final ReplicatedStateMachine.Snapshot snapshot,
         final boolean isFrozen,
         final Throwable failure)
     {
-        this.host = host;
+        this.applierState = applierState;
         this.snapshot = snapshot;
         this.isFrozen = isFrozen;
         this.failure = failure;
     }
 
     /** Null if the machine takes no snapshots. */
-    static MachineState take(final ReplicatedStateMachine machine, final ApplierState host)
+    static MachineState take(final ReplicatedStateMachine machine, final ApplierState applierState)
     {
         ReplicatedStateMachine.Snapshot snapshot = null;
         try
@@ -50,11 +50,11 @@ public final class MachineState implements Closeable
                 return null;
             }
             checkRestores(machine.getClass());
-            return new MachineState(host, snapshot, snapshot.isFrozen(), null);
+            return new MachineState(applierState, snapshot, snapshot.isFrozen(), null);
         }
         catch (final Throwable ex)
         {
-            return new MachineState(host, snapshot, true, ex);
+            return new MachineState(applierState, snapshot, true, ex);
         }
     }
 
@@ -71,13 +71,13 @@ public final class MachineState implements Closeable
     /** The last slot applied to this state; 0 if there is none. */
     public long appliedThrough()
     {
-        return host.appliedThrough();
+        return applierState.appliedThrough();
     }
 
     /** The last sequence applied to this state; 0 if there is none. */
     public long lastSequence()
     {
-        return host.lastSequence();
+        return applierState.lastSequence();
     }
 
     /**
@@ -103,7 +103,7 @@ public final class MachineState implements Closeable
             throw failed("took", failure);
         }
         final MachineOutput buffered = new MachineOutput(out);
-        host.write(new DataOutputStream(buffered));
+        applierState.write(new DataOutputStream(buffered));
         try
         {
             writing = buffered;
@@ -128,11 +128,7 @@ public final class MachineState implements Closeable
         return output == null ? -1 : output.writes();
     }
 
-    /**
-     * Lets the machine release its resources for this snapshot. A second call does nothing.
-     *
-     * @throws IOException if the machine throws anything.
-     */
+    /** Lets the machine release this snapshot, once. Anything that it throws becomes an {@link IOException}. */
     @Override
     public void close() throws IOException
     {
@@ -154,7 +150,8 @@ public final class MachineState implements Closeable
     private IOException failed(final String verb, final Throwable cause)
     {
         return new IOException("the state machine threw " + cause + " when it " + verb + " its snapshot at slot " +
-            host.appliedThrough() + " (command " + host.lastSequence() + "). The member keeps running, and retains " +
-            "its log until a later snapshot succeeds: fix the state machine", cause);
+            applierState.appliedThrough() + " (command " + applierState.lastSequence() +
+                "). The member keeps running, and retains its log until a later snapshot succeeds: " +
+                "machine", cause);
     }
 }

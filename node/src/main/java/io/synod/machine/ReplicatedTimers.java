@@ -18,21 +18,21 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
     static final long NEVER = Long.MAX_VALUE;
 
     private static final int NONE = -1;
-    private static final int INITIAL_ROOM = 64;
+    private static final int INITIAL_CAPACITY = 64;
 
-    /** The parent of the timer at {@code place} is at {@code (place - 1) / 2}, and is due no later. */
-    private long[] timerIds = new long[INITIAL_ROOM];
-    private long[] deadlinesNs = new long[INITIAL_ROOM];
+    /** The parent of the timer at {@code index} is at {@code (index - 1) / 2}, and is due no later. */
+    private long[] timerIds = new long[INITIAL_CAPACITY];
+    private long[] deadlinesNs = new long[INITIAL_CAPACITY];
     private int size;
-    private final Long2LongHashMap placeById = new Long2LongHashMap(NONE);
+    private final Long2LongHashMap indexById = new Long2LongHashMap(NONE);
 
     @Override
     public void schedule(final long timerId, final long deadlineNs)
     {
-        final int place = (int)placeById.get(timerId);
-        if (place != NONE)
+        final int index = (int)indexById.get(timerId);
+        if (index != NONE)
         {
-            settle(place, timerId, deadlineNs);
+            sift(index, timerId, deadlineNs);
             return;
         }
         if (size == timerIds.length)
@@ -41,19 +41,19 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
             deadlinesNs = Arrays.copyOf(deadlinesNs, 2 * size);
         }
         size++;
-        settle(size - 1, timerId, deadlineNs);
+        sift(size - 1, timerId, deadlineNs);
     }
 
     @Override
     public void cancel(final long timerId)
     {
-        final int place = (int)placeById.remove(timerId);
-        if (place != NONE)
+        final int index = (int)indexById.remove(timerId);
+        if (index != NONE)
         {
             size--;
-            if (place < size)
+            if (index < size)
             {
-                settle(place, timerIds[size], deadlinesNs[size]);
+                sift(index, timerIds[size], deadlinesNs[size]);
             }
         }
     }
@@ -73,7 +73,7 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
     void replaceBy(final LongArrayList copy)
     {
         size = 0;
-        placeById.clear();
+        indexById.clear();
         for (int i = 0; i < copy.size(); i += 2)
         {
             schedule(copy.getLong(i), copy.getLong(i + 1));
@@ -94,40 +94,40 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
     }
 
     /** Sifts a timer up or down, from a free position or its current one, until the heap is in order. */
-    private void settle(final int free, final long timerId, final long deadlineNs)
+    private void sift(final int free, final long timerId, final long deadlineNs)
     {
-        int place = free;
-        while (place > 0 && isBefore(timerId, deadlineNs, (place - 1) / 2))
+        int index = free;
+        while (index > 0 && isBefore(timerId, deadlineNs, (index - 1) / 2))
         {
-            put(place, timerIds[(place - 1) / 2], deadlinesNs[(place - 1) / 2]);
-            place = (place - 1) / 2;
+            put(index, timerIds[(index - 1) / 2], deadlinesNs[(index - 1) / 2]);
+            index = (index - 1) / 2;
         }
-        int child = firstChild(place);
+        int child = firstChild(index);
         while (child < size && !isBefore(timerId, deadlineNs, child))
         {
-            put(place, timerIds[child], deadlinesNs[child]);
-            place = child;
-            child = firstChild(place);
+            put(index, timerIds[child], deadlinesNs[child]);
+            index = child;
+            child = firstChild(index);
         }
-        put(place, timerId, deadlineNs);
+        put(index, timerId, deadlineNs);
     }
 
-    private int firstChild(final int place)
+    private int firstChild(final int index)
     {
-        final int left = 2 * place + 1;
+        final int left = 2 * index + 1;
         final boolean isRightFirst = left + 1 < size && isBefore(timerIds[left + 1], deadlinesNs[left + 1], left);
         return isRightFirst ? left + 1 : left;
     }
 
-    private boolean isBefore(final long timerId, final long deadlineNs, final int place)
+    private boolean isBefore(final long timerId, final long deadlineNs, final int index)
     {
-        return deadlineNs < deadlinesNs[place] || deadlineNs == deadlinesNs[place] && timerId < timerIds[place];
+        return deadlineNs < deadlinesNs[index] || deadlineNs == deadlinesNs[index] && timerId < timerIds[index];
     }
 
-    private void put(final int place, final long timerId, final long deadlineNs)
+    private void put(final int index, final long timerId, final long deadlineNs)
     {
-        timerIds[place] = timerId;
-        deadlinesNs[place] = deadlineNs;
-        placeById.put(timerId, place);
+        timerIds[index] = timerId;
+        deadlinesNs[index] = deadlineNs;
+        indexById.put(timerId, index);
     }
 }

@@ -36,7 +36,7 @@ public final class ReplyCache
     /** The minimum of a session's byte limit. */
     private static final int MIN_LIMIT = 1 << 24;
 
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
     /** The memory that a session keeps while it has no answers. */
     private static final int IDLE_BYTES = 1 << 12;
@@ -52,13 +52,13 @@ public final class ReplyCache
         /** Whether its client has asked this member for every answer. */
         private boolean isAsked;
         /** The next request whose answer is resent. */
-        private long againFrom;
+        private long resendFrom;
     }
 
     private final int window;
     private final long maxBytes;
     private final Long2ObjectHashMap<Session> sessions = new Long2ObjectHashMap<>();
-    private final ArrayDeque<Long> again = new ArrayDeque<>();
+    private final ArrayDeque<Long> resendQueue = new ArrayDeque<>();
     private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
     private final ExpandableRingBuffer.MessageConsumer dropper = this::dropIfPast;
     private final ExpandableRingBuffer.MessageConsumer repeater = this::repeat;
@@ -68,7 +68,7 @@ public final class ReplyCache
     private Session repeated;
     private ReplySink sink;
     /** Whether back pressure interrupted the resending of answers. */
-    private boolean isCut;
+    private boolean isInterrupted;
 
     /** The window is the maximum number of unanswered requests per session. */
     public ReplyCache(final int window)
@@ -102,13 +102,8 @@ public final class ReplyCache
         final int offset,
         final int length)
     {
-        Session session = sessions.get(sessionId);
-        if (session == null)
-        {
-            // The session was opened before a snapshot in the old format, which lacks this table.
-            session = new Session();
-            sessions.put(sessionId, session);
-        }
+        // A session is unknown if it was opened before a snapshot in the old format, which lacks this table.
+        final Session session = sessions.computeIfAbsent(sessionId, id -> new Session());
         session.bytes += length;
         drop(session, requestId - window);
         scratch.putLong(REQUEST_OFFSET, requestId);
@@ -116,7 +111,7 @@ public final class ReplyCache
         scratch.putBytes(HEADER_LENGTH, buffer, offset, length);
         session.answers.append(scratch, 0, HEADER_LENGTH + length);
         // A member that replays its log applies commands whose answers the client already has.
-        return session.isAsked && requestId >= session.againFrom;
+        return session.isAsked && requestId >= session.resendFrom;
     }
 
     /** A client has all answers up to a request, inclusive. */
@@ -159,10 +154,10 @@ public final class ReplyCache
         if (session != null)
         {
             session.isAsked = true;
-            session.againFrom = Math.max(fromRequest, session.takenThrough + 1);
-            if (!again.contains(sessionId))
+            session.resendFrom = Math.max(fromRequest, session.takenThrough + 1);
+            if (!resendQueue.contains(sessionId))
             {
-                again.add(sessionId);
+                resendQueue.add(sessionId);
             }
         }
     }
@@ -170,27 +165,27 @@ public final class ReplyCache
     /** Whether answers are waiting to be resent. */
     boolean isRepeating()
     {
-        return !again.isEmpty();
+        return !resendQueue.isEmpty();
     }
 
     /** Resends the answers that clients asked for. Returns false if back pressure has left some unsent. */
     boolean repeat(final ReplySink results)
     {
-        while (!again.isEmpty())
+        while (!resendQueue.isEmpty())
         {
-            isCut = false;
-            repeatedId = again.peek();
+            isInterrupted = false;
+            repeatedId = resendQueue.peek();
             repeated = sessions.get(repeatedId);
             sink = results;
             if (repeated != null)
             {
                 repeated.answers.forEach(repeater, Integer.MAX_VALUE);
             }
-            if (isCut || !results.makeRoom())
+            if (isInterrupted || !results.makeRoom())
             {
                 return false;
             }
-            again.remove();
+            resendQueue.remove();
         }
         return true;
     }
@@ -199,25 +194,25 @@ public final class ReplyCache
         final MutableDirectBuffer buffer, final int offset, final int length, final int headOffset)
     {
         final long requestId = buffer.getLong(offset + REQUEST_OFFSET);
-        if (requestId < repeated.againFrom)
+        if (requestId < repeated.resendFrom)
         {
             return true;
         }
         if (!sink.makeRoom())
         {
-            isCut = true;
+            isInterrupted = true;
             return false;
         }
-        if (requestId > repeated.againFrom)
+        if (requestId > repeated.resendFrom)
         {
             // A session has no gaps, so the answers in between were dropped.
-            sink.onResultAgain(repeatedId, requestId - 1, ReplySink.LOST, NOTHING, 0, 0);
-            repeated.againFrom = requestId;
+            sink.onResultAgain(repeatedId, requestId - 1, ReplySink.LOST, EMPTY, 0, 0);
+            repeated.resendFrom = requestId;
             return repeat(buffer, offset, length, headOffset);
         }
         sink.onResultAgain(repeatedId, requestId, buffer.getLong(offset + SEQUENCE_OFFSET),
             buffer, offset + HEADER_LENGTH, length - HEADER_LENGTH);
-        repeated.againFrom = requestId + 1;
+        repeated.resendFrom = requestId + 1;
         return true;
     }
 
@@ -252,7 +247,7 @@ public final class ReplyCache
     void replaceBy(final DirectBuffer copy)
     {
         sessions.clear();
-        again.clear();
+        resendQueue.clear();
         int at = Integer.BYTES;
         for (int left = copy.capacity() == 0 ? 0 : copy.getInt(0); left > 0; left--)
         {
@@ -273,25 +268,10 @@ public final class ReplyCache
     /** Whether any answer is too long for earlier releases. */
     static boolean hasLongReply(final DirectBuffer copy)
     {
-        int at = Integer.BYTES;
-        for (int left = copy.capacity() == 0 ? 0 : copy.getInt(0); left > 0; left--)
-        {
-            final int count = copy.getInt(at + Long.BYTES);
-            at += Long.BYTES + Integer.BYTES;
-            for (int i = 0; i < count; i++)
-            {
-                final int length = copy.getInt(at);
-                if (length > HEADER_LENGTH + SHORT_LENGTH)
-                {
-                    return true;
-                }
-                at += Integer.BYTES + length;
-            }
-        }
-        return false;
+        return longestRecord(copy) > HEADER_LENGTH + SHORT_LENGTH;
     }
 
-    /** Parses the result of {@link #copy}. */
+    /** Reads and validates the result of {@link #copy}. */
     static DirectBuffer read(final DataInputStream in) throws IOException
     {
         final int length = in.readInt();
@@ -301,33 +281,35 @@ public final class ReplyCache
             throw new EOFException("answers: " + bytes.length + " bytes of " + length);
         }
         final DirectBuffer copy = new UnsafeBuffer(bytes);
-        if (length > 0 && !isWellFormed(copy))
+        if (length > 0 && longestRecord(copy) < 0)
         {
             throw new IOException("the replies in the snapshot are malformed: use another snapshot");
         }
         return copy;
     }
 
-    /** Whether the counts and lengths in a copy add up to its length. */
-    private static boolean isWellFormed(final DirectBuffer copy)
+    /** The length of the longest record in a copy; -1 if its counts and lengths do not add up to its own length. */
+    private static int longestRecord(final DirectBuffer copy)
     {
+        int longest = 0;
         long at = Integer.BYTES;
         for (int left = copy.capacity() < at ? 0 : copy.getInt(0); left > 0; left--)
         {
             at += Long.BYTES + Integer.BYTES;
             if (at > copy.capacity())
             {
-                return false;
+                return -1;
             }
             for (int count = copy.getInt((int)at - Integer.BYTES); count > 0; count--)
             {
                 if (at + Integer.BYTES > copy.capacity() || copy.getInt((int)at) < HEADER_LENGTH)
                 {
-                    return false;
+                    return -1;
                 }
+                longest = Math.max(longest, copy.getInt((int)at));
                 at += Integer.BYTES + (long)copy.getInt((int)at);
             }
         }
-        return at == copy.capacity();
+        return at == copy.capacity() ? longest : -1;
     }
 }

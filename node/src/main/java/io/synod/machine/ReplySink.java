@@ -10,15 +10,15 @@ public interface ReplySink
     long LOST = 0;
 
     /**
-     * Flushes a reply that was held back, and returns false if it is still blocked. Called before each command, which
-     * is applied only if this returns true.
+     * Flushes a reply that is waiting for space, and returns false if it is still blocked. Called before each command,
+     * which is applied only if this returns true.
      */
-    boolean makeRoom();
+    default boolean makeRoom()
+    {
+        return true;
+    }
 
-    /**
-     * Receives a reply, which may be empty, and copies it before returning. Called only after {@link #makeRoom}
-     * succeeded.
-     */
+    /** Receives and copies a reply, which may be empty. Called only after {@link #makeRoom} succeeded. */
     void onResult(long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**

@@ -19,7 +19,7 @@ import io.synod.protocol.ConfigException;
  * timer.
  * <p>
  * The file must be the same on every member. A line must stay as long as any member's log has that command, because it
- * may be replayed at each restart. Snapshots hold the digest of what was skipped before them.
+ * may be replayed at each restart. Snapshots contain the digest of what was skipped before them.
  */
 public final class SkipList
 {
@@ -42,35 +42,23 @@ public final class SkipList
         return new SkipList(Path.of(FILE));
     }
 
-    /**
-     * Reads the file of a member.
-     *
-     * @throws ConfigException if the file cannot be read, or a line is wrong; the message says which.
-     */
+    /** Reads a member's file. Throws {@link ConfigException} if it cannot be read, or has an invalid line. */
     public static SkipList read(final Path directory)
     {
         final SkipList list = new SkipList(directory.resolve(FILE));
-        if (Files.exists(list.file))
+        try
         {
-            final List<String> lines = list.readLines();
+            final List<String> lines = Files.exists(list.file) ? Files.readAllLines(list.file) : List.of();
             for (int i = 0; i < lines.size(); i++)
             {
                 list.add(i + 1, lines.get(i).strip());
             }
         }
-        return list;
-    }
-
-    private List<String> readLines()
-    {
-        try
-        {
-            return Files.readAllLines(file);
-        }
         catch (final IOException ex)
         {
-            throw new ConfigException(file + " cannot be read: " + ex);
+            throw new ConfigException(list.file + " cannot be read: " + ex);
         }
+        return list;
     }
 
     private void add(final int number, final String line)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Hosts an application's state machine, without threads or clocks: applies the log entry by entry, fires its timers in
+ * Runs an application's state machine, without threads or clocks: applies the log entry by entry, fires its timers in
  * replicated time, takes and restores its snapshots, and compares its digests with other members'.
  *
  * <pre>

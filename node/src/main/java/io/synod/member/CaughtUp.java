@@ -50,7 +50,7 @@ final class CaughtUp
     }
 
     /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
-    void look(final long ballot)
+    void check(final long ballot)
     {
         if (isDone || ballot == Ballot.NONE)
         {
@@ -59,9 +59,15 @@ final class CaughtUp
         // Published before CAUGHT_UP, so that a reader of both never mistakes the initial value for a result.
         final long awaited = awaitedLinks();
         metrics.set(Metric.AWAITED_LINKS, awaited);
-        if (!hasLog)
+        if (!hasLog && hasReachedLeader(ballot))
         {
-            lookAtLog(ballot);
+            sequence = sequence == NOT_KNOWN ? replica.decidedSequence() : sequence;
+            if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && !membership.isNextVoter())
+            {
+                hasLog = true;
+                replica.applicationReady(true);
+                metrics.set(Metric.CAUGHT_UP, 1);
+            }
         }
         isDone = hasLog && awaited == MemberSet.EMPTY;
     }
@@ -84,26 +90,8 @@ final class CaughtUp
         return running & view.group().voters() & ~linked;
     }
 
-    private void lookAtLog(final long ballot)
-    {
-        if (!compareWithLeader(ballot))
-        {
-            return;
-        }
-        if (sequence == NOT_KNOWN)
-        {
-            sequence = replica.decidedSequence();
-        }
-        if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && !membership.isNextVoter())
-        {
-            hasLog = true;
-            replica.applicationReady(true);
-            metrics.set(Metric.CAUGHT_UP, 1);
-        }
-    }
-
     /** Returns whether this member has decided the slots that the leader had at first contact. */
-    private boolean compareWithLeader(final long ballot)
+    private boolean hasReachedLeader(final long ballot)
     {
         final int leader = Ballot.memberId(ballot);
         final boolean isLeading = leader == memberId;

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -37,7 +36,7 @@ final class DiskReport
     /** The main log reports the whole node's free space, so one slow measurement must not delay the next for long. */
     private static final long MAX_MAIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
-    /** Enough for a snapshot of a few dozen sessions. */
+    /** The disk space that a named log reserves: enough for a snapshot of a few dozen sessions. */
     private static final int NAMED_RESERVE_LENGTH = 256 << 10;
 
     /** The pause is this multiple of a measurement's duration, because listing a large journal can be slow. */
@@ -46,13 +45,12 @@ final class DiskReport
     /** An empty file whose modification time records the last backup. */
     private static final String BACKUP = "backup";
 
-    /** More snapshots are missed only if writing them fails or cannot keep up. */
+    /** Beyond this many missed snapshots, writing them must be failing or too slow, so the log is not truncated. */
     private static final int MISSED_SNAPSHOTS_ALLOWED = 1;
 
     private final MemberConfig config;
     private final SnapshotStore store;
-    private final Supplier<RetentionConfig> kept;
-    /** Used by this thread only. */
+    private final Supplier<RetentionConfig> configuredRetention;
     private final JournalReader reader;
     private final boolean hasMachine;
     private final MemberMetrics metrics;
@@ -67,7 +65,7 @@ final class DiskReport
     DiskReport(
         final MemberConfig config,
         final SnapshotStore store,
-        final Supplier<RetentionConfig> kept,
+        final Supplier<RetentionConfig> configuredRetention,
         final JournalReader reader,
         final LowDiskDetector lowWater,
         final boolean hasMachine,
@@ -75,7 +73,7 @@ final class DiskReport
     {
         this.config = config;
         this.store = store;
-        this.kept = kept;
+        this.configuredRetention = configuredRetention;
         this.reader = reader;
         this.lowWater = lowWater;
         this.hasMachine = hasMachine;
@@ -87,7 +85,7 @@ final class DiskReport
     }
 
     /** Records the time, on disk too, when the count of completed backups changes. */
-    void noteBackups(final long number)
+    void recordBackups(final long number)
     {
         if (number == backups)
         {
@@ -130,12 +128,13 @@ final class DiskReport
         final long logLength = Math.max(0, tail - metrics.get(Metric.FIRST_POSITION));
         growth.add(nowNs, tail, logLength + snapshotBytes);
         metrics.set(Metric.DISK_GROWTH, growth.filledPerSecond(retention(), logLength, freeBytes));
-        lookAtDirectory();
+        metrics.alarms().set(AlarmKind.DIRECTORY_GONE, journal.problem());
         // Log 0 monitors the resources that a node's logs share.
         if (!config.isNamed())
         {
-            lookAtRoom(freeBytes, logLength);
-            lookAtOpenFiles();
+            checkFreeSpace(freeBytes, logLength);
+            final OpenFiles.Usage usage = OpenFiles.usage();
+            metrics.alarms().set(AlarmKind.FEW_DESCRIPTORS, usage.isCritical() ? usage.toString() : null);
         }
         measuredState = state();
         measuredNs = nowNs;
@@ -149,41 +148,21 @@ final class DiskReport
         return restNs > 0 && state() == measuredState && nowNs - measuredNs < IDLE_INTERVAL_NS;
     }
 
-    /** Grows when the journal does, when it is truncated, and with each snapshot. */
+    /** A number that grows when the journal grows or is truncated, and with each snapshot. */
     private long state()
     {
         return metrics.get(Metric.TAIL_POSITION) + metrics.get(Metric.FIRST_POSITION) +
             metrics.get(Metric.SNAPSHOT_SLOT);
     }
 
-    private void lookAtOpenFiles()
-    {
-        final OpenFiles.Usage usage = OpenFiles.usage();
-        if (usage.isCritical())
-        {
-            metrics.alarms().raise(AlarmKind.FEW_DESCRIPTORS, usage.toString());
-        }
-        else
-        {
-            metrics.alarms().clear(AlarmKind.FEW_DESCRIPTORS);
-        }
-    }
-
-    private void lookAtRoom(final long freeBytes, final long logLength)
+    private void checkFreeSpace(final long freeBytes, final long logLength)
     {
         final long snapshotLength = store.list().isEmpty() ? 0 : store.list().get(0).length();
         final boolean isLow = freeBytes != LogStatus.UNKNOWN &&
             lowWater.measure(freeBytes, logLength, growth.greatestLength(retention()), snapshotLength);
         metrics.set(Metric.LOW_WATER, lowWater.mark());
-        if (isLow)
-        {
-            metrics.alarms().raise(AlarmKind.LOW_ROOM, (freeBytes >> MIB_SHIFT) + " MiB are free, and it may need " +
-                (lowWater.mark() >> MIB_SHIFT) + " MiB soon" + advice(metrics, logLength, retention() != null));
-        }
-        else
-        {
-            metrics.alarms().clear(AlarmKind.LOW_ROOM);
-        }
+        metrics.alarms().set(AlarmKind.LOW_ROOM, isLow ? (freeBytes >> MIB_SHIFT) + " MiB are free, and it may need " +
+            (lowWater.mark() >> MIB_SHIFT) + " MiB soon" + advice(metrics, logLength, retention() != null) : null);
     }
 
     /** Returns advice for whichever uses more space: the named logs or the main log. */
@@ -209,23 +188,10 @@ final class DiskReport
         return isTruncating ? "; old log segments are deleted when there is no space for the next one" : "";
     }
 
-    private void lookAtDirectory()
-    {
-        final String problem = journal.problem();
-        if (problem == null)
-        {
-            metrics.alarms().clear(AlarmKind.DIRECTORY_GONE);
-        }
-        else
-        {
-            metrics.alarms().raise(AlarmKind.DIRECTORY_GONE, problem);
-        }
-    }
-
     /** The effective retention; null if the log is not being truncated. */
     private RetentionConfig retention()
     {
-        final RetentionConfig now = kept.get();
+        final RetentionConfig now = configuredRetention.get();
         final boolean isTruncating = now.isLimited() ||
             hasMachine && metrics.get(Metric.SNAPSHOT_OUTCOME) != SnapshotOutcome.UNSUPPORTED.ordinal();
         return isTruncating && metrics.get(Metric.MISSED_SNAPSHOTS) <= MISSED_SNAPSHOTS_ALLOWED ? now : null;
@@ -243,34 +209,10 @@ final class DiskReport
         }
     }
 
+    /** Files that cannot be read have the length 0. The code that depends on the disk reports its failure. */
     private static long lengthOf(final Path directory)
     {
-        long length = 0;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory))
-        {
-            for (final Path file : files)
-            {
-                length += lengthOfFile(file);
-            }
-        }
-        catch (final IOException | DirectoryIteratorException ex)
-        {
-            // Return the partial sum. The code that depends on the disk reports its failure.
-            return length;
-        }
-        return length;
-    }
-
-    private static long lengthOfFile(final Path file) throws IOException
-    {
-        try
-        {
-            return Files.size(file);
-        }
-        catch (final NoSuchFileException ex)
-        {
-            // Deleted since it was listed.
-            return 0;
-        }
+        final File[] files = directory.toFile().listFiles();
+        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }
 }

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
-import java.util.Queue;
-
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.NanoClock;
 
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
@@ -29,30 +26,27 @@ final class FeederAgent implements Agent
     private final FeedTable feeds;
     private final AeronResponseLinks links;
     private final MemberMetrics metrics;
-    private final SnapshotTransfer courier;
+    private final SnapshotTransfer snapshots;
     private final DiskReport disk;
     private final BackupSender backups;
-    private final NanoClock clock;
     private final Runnable onWork;
 
     FeederAgent(
         final EntryReader reader,
         final AeronResponseLinks links,
         final MemberMetrics metrics,
-        final SnapshotTransfer courier,
+        final SnapshotTransfer snapshots,
         final DiskReport disk,
         final BackupSender backups,
-        final NanoClock clock,
         final Runnable onWork)
     {
         this.reader = reader;
         this.feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS, links.isNamedLog());
         this.links = links;
         this.metrics = metrics;
-        this.courier = courier;
+        this.snapshots = snapshots;
         this.disk = disk;
         this.backups = backups;
-        this.clock = clock;
         this.onWork = onWork;
     }
 
@@ -60,13 +54,12 @@ final class FeederAgent implements Agent
     public int doWork()
     {
         int workCount = 0;
-        final Queue<AeronResponseLinks.Order> orders = links.orders;
-        for (AeronResponseLinks.Order order = orders.poll(); order != null; order = orders.poll())
+        for (AeronResponseLinks.Order order = links.orders.poll(); order != null; order = links.orders.poll())
         {
-            obey(order);
+            order.run(feeds, backups);
             workCount++;
         }
-        final long nowNs = clock.nanoTime();
+        final long nowNs = System.nanoTime();
         disk.work(nowNs);
         final long decided = metrics.get(Metric.DECIDED_THROUGH);
         final TimeSearch search = links.searches.poll();
@@ -75,41 +68,21 @@ final class FeederAgent implements Agent
             search.run(reader, metrics.get(Metric.DECIDED_THROUGH));
             workCount++;
         }
-        workCount += courier.work(nowNs) + feeds.work(decided, nowNs) + backups.work(decided, nowNs);
+        workCount += snapshots.work(nowNs) + feeds.work(decided, nowNs) + backups.work(decided, nowNs);
         if (workCount > 0)
         {
             metrics.set(Metric.SUBSCRIPTIONS, feeds.feedCount());
             metrics.set(Metric.REFUSED_SUBSCRIPTIONS, feeds.refused());
-            disk.noteBackups(backups.whole());
+            disk.recordBackups(backups.completed());
             onWork.run();
         }
         return workCount;
     }
 
-    private void obey(final AeronResponseLinks.Order order)
-    {
-        switch (order.kind())
-        {
-            case SUBSCRIBE -> feeds.subscribe(
-                order.connectionId(), order.outbox(), order.id(), order.from());
-            case CREDIT -> feeds.credit(order.connectionId(), order.id(), order.from());
-            case UNSUBSCRIBE -> feeds.unsubscribe(order.connectionId(), order.id());
-            case BACK_UP -> backups.start(
-                order.connectionId(), order.outbox(), order.id(), order.from(), order.bytesPerSecond());
-            case FORGET ->
-            {
-                feeds.forget(order.connectionId());
-                backups.forget(order.connectionId());
-                links.forgotten.add(order.commands());
-            }
-            default -> throw new IllegalStateException(order.toString());
-        }
-    }
-
     @Override
     public void onClose()
     {
-        CloseHelper.closeAll(courier, backups);
+        CloseHelper.closeAll(snapshots, backups);
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
@@ -47,7 +47,6 @@ import io.synod.member.metrics.Metric;
 import io.synod.member.storage.JournalEntries;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
-import io.synod.member.storage.RevocableReader;
 import io.synod.member.storage.SyncerAgent;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -66,11 +65,8 @@ public final class Member implements AutoCloseable
     /** The name of the journal's subdirectory in the data directory. */
     static final String JOURNAL = "journal";
 
-    /**
-     * The number of segments that the feeder keeps mapped, so that subscriptions at different positions do not keep
-     * remapping files.
-     */
-    private static final int FEEDER_PLACES = 8;
+    /** The feeder keeps this many segments mapped, so that subscriptions at different positions rarely remap. */
+    private static final int FEEDER_SEGMENTS = 8;
 
     /** The space reserved for a snapshot of unknown length. */
     private static final int SHORT_SNAPSHOT_LENGTH = 128 << 10;
@@ -147,15 +143,15 @@ public final class Member implements AutoCloseable
         use(config.live());
         final long ownDigest = journal.incarnation().digest();
         final RestoreMark restored = RestoreMark.read(config.directory());
-        final HelloWriter greetings = new HelloWriter(config.peerIdentity(), ownDigest, wiring.peers());
+        final HelloWriter helloWriter = new HelloWriter(config.peerIdentity(), ownDigest, wiring.peers());
         final Formation.HelloSender hellos =
-            (to, wantsAnswer, digests) -> greetings.sendHello(to, wantsAnswer, restored.origin(), digests);
+            (to, wantsAnswer, digests) -> helloWriter.sendHello(to, wantsAnswer, restored.origin(), digests);
         final AdmissionSender admissions = new AdmissionSender(config.peerIdentity(), ownDigest, wiring.peers());
-        return new MemberDuty(this, beginning(ownDigest, restored, hellos, admissions),
+        return new MemberDuty(this, startupPhase(ownDigest, restored, hellos, admissions),
             new BootstrapSenders(hellos, admissions), mailbox);
     }
 
-    private StartupPhase beginning(
+    private StartupPhase startupPhase(
         final long ownDigest,
         final RestoreMark restored,
         final Formation.HelloSender hellos,
@@ -188,9 +184,9 @@ public final class Member implements AutoCloseable
      * Creates the agent, for a dedicated thread, that syncs the journal and preallocates its files. It calls
      * {@code onForced} whenever the durable position advances.
      */
-    public Agent newSyncer(final NanoClock clock, final Runnable onForced)
+    public Agent newSyncer(final Runnable onForced)
     {
-        return new SyncerAgent(journal.syncer(), clock, config.memberId(), metrics.alarms(), onForced);
+        return new SyncerAgent(journal.syncer(), config.memberId(), metrics.alarms(), onForced);
     }
 
     /**
@@ -210,22 +206,17 @@ public final class Member implements AutoCloseable
 
     /**
      * Creates the agent, for a dedicated thread, that sends commands to subscribers. It calls {@code onWork} after any
-     * work, because there may then be frames to transmit.
+     * work, because there may then be frames to transmit. Call this after {@link #newDuty}.
      */
-    public Agent newFeeder(final boolean hasMachine, final NanoClock clock, final Runnable onWork)
+    public Agent newFeeder(final Runnable onWork)
     {
-        final JournalReader reader = journal.newReader(FEEDER_PLACES);
+        final JournalReader reader = journal.newReader(FEEDER_SEGMENTS);
         final JournalEntries entries = entries(reader);
-        return new FeederAgent(entries, links, metrics,
-            snapshots.newCourier(hasMachine), newDiskReport(hasMachine, reader),
-            snapshots.newBackupSender(entries, hasMachine), clock, onWork);
-    }
-
-    private DiskReport newDiskReport(final boolean hostsMachine, final JournalReader feeders)
-    {
-        final LowDiskDetector lowWater = new LowDiskDetector(journal.segmentLength(), snapshots.diskBytes());
-        return new DiskReport(config, snapshots.store,
-            () -> SizeCap.forecast(options.retention(), options.maxBytes()), feeders, lowWater, hostsMachine, metrics);
+        final DiskReport disk = new DiskReport(
+            config, snapshots.store, () -> SizeCap.forecast(options.retention(), options.maxBytes()), reader,
+            new LowDiskDetector(journal.segmentLength(), snapshots.diskBytes()), hasMachine, metrics);
+        return new FeederAgent(entries, links, metrics, snapshots.newTransfer(hasMachine), disk,
+            snapshots.newBackupSender(entries, hasMachine), onWork);
     }
 
     private JournalEntries entries(final JournalReader reader)
@@ -238,33 +229,23 @@ public final class Member implements AutoCloseable
      * to {@link #newDuty}; {@code divergences} creates the exception for diverged states.
      */
     public Agent newApplier(
-        final ReplicatedStateMachine machine,
-        final ApplierMailbox mailbox,
-        final DivergenceReports divergences,
-        final NanoClock clock)
-    {
-        return newApplier(entries(journal.newReader()), machine, mailbox, divergences, clock);
-    }
-
-    /** Creates an applier that uses the given journal reader. */
-    public Agent newApplier(
         final EntryReader reader,
         final ReplicatedStateMachine machine,
         final ApplierMailbox mailbox,
-        final DivergenceReports divergences,
-        final NanoClock clock)
+        final DivergenceReports divergences)
     {
         return new ApplierAgent(reader, machine, mailbox,
             () -> metrics.get(Metric.DECIDED_THROUGH),
             sequence -> metrics.set(Metric.APPLIED_SEQUENCE, sequence), divergences,
             config.memberId(), config.desk().maxInFlight(), SkipList.read(config.directory()),
-            snapshots.store, clock);
+            snapshots.store, SystemNanoClock.INSTANCE);
     }
 
-    /** Returns a reader for an applier that may have to be abandoned. */
-    public RevocableReader newRevocableReader()
+
+    /** Returns a journal reader for an applier. */
+    public JournalEntries newReader()
     {
-        return new RevocableReader(entries(journal.newReader()));
+        return entries(journal.newReader());
     }
 
     /** Describes where the state machine is stuck writing a snapshot; null if it is not. Thread-safe. */
@@ -323,11 +304,12 @@ public final class Member implements AutoCloseable
     /** Applies new options. Any thread may call this; it may block on the disk. */
     public void use(final LiveOptions newOptions)
     {
-        options = newOptions.withRetention(snapshots.fitted(newOptions.retention(), journal, hasMachine));
+        options = newOptions.withRetention(
+            newOptions.retention().fittedTo(hasMachine, journal.segmentLength(), snapshots.diskBytes()));
         changed.set(options);
     }
 
-    /** For the replica's thread; null if nothing has changed. */
+    /** Returns the options if they have changed since the last call, and otherwise null. For the replica thread. */
     LiveOptions takeChanged()
     {
         return changed.get() == null ? null : changed.getAndSet(null);
@@ -338,9 +320,7 @@ public final class Member implements AutoCloseable
         return options;
     }
 
-    /**
-     * Whether the caller is a handler of a subscription to the journal, and so must not wait for the member to close.
-     */
+    /** Whether the caller is the handler of a local subscription, and so must not wait for the member to close. */
     public boolean isHandling()
     {
         return subscriptions.isHandling();

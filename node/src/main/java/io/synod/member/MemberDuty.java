@@ -32,17 +32,15 @@ import io.synod.transport.SnapshotAdapter;
  */
 public final class MemberDuty
 {
-    /** Accepts greetings from any member id: the cluster may have more members than this one is configured with. */
-    private static final long ANYBODY = -1;
+    /** Accepts hellos from any member id: the cluster may have more members than this one is configured with. */
+    private static final long ANY_MEMBER = -1;
 
     private final Member member;
     private final MemberConfig config;
-    private final StartupPhase beginning;
-    private final BootstrapSenders strangers;
-    private final AdmissionAdapter admissions;
+    private final StartupPhase startup;
+    private final BootstrapSenders senders;
     private final ApplierMailbox mailbox;
-    private final HelloAdapter greetings;
-    private final RunningClusterCheck neighbours;
+    private final RunningClusterCheck runningCluster;
     private final InlineSync forces;
     private final CountDownLatch takingPart = new CountDownLatch(1);
     private final CountDownLatch left = new CountDownLatch(1);
@@ -56,19 +54,22 @@ public final class MemberDuty
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
+    /** These two deliver to the startup phase until the cluster is formed, and then to the membership manager. */
+    private HelloAdapter hellos;
+    private AdmissionAdapter admissions;
     /** Null for log 0. */
     private StandingLinks standing;
 
     MemberDuty(
         final Member member,
-        final StartupPhase beginning,
-        final BootstrapSenders strangers,
+        final StartupPhase startup,
+        final BootstrapSenders senders,
         final ApplierMailbox mailbox)
     {
         this.member = member;
         config = member.config;
-        this.beginning = beginning;
-        this.strangers = strangers;
+        this.startup = startup;
+        this.senders = senders;
         this.mailbox = mailbox;
         member.journal.syncer().measure(ns ->
         {
@@ -77,25 +78,22 @@ public final class MemberDuty
         });
         forces = new InlineSync(member.journal.syncer()::tryForce, member.syncer()::wake, SystemNanoClock.INSTANCE);
         membersNotMet = MemberSet.without(config.members().members(), config.memberId());
-        isFirstStart = !beginning.isFormed();
-        neighbours = new RunningClusterCheck(config.peerIdentity());
-        greetings = new HelloAdapter(config.peerIdentity(), ANYBODY,
-            (from, digest, wantsAnswer, origin, known) ->
-                greeted().onHello(from, digest, wantsAnswer, origin, known));
-        admissions = new AdmissionAdapter(config.peerIdentity(), new AdmissionsNow());
+        isFirstStart = !startup.isFormed();
+        runningCluster = new RunningClusterCheck(config.peerIdentity());
+        routeBootstrapFrames(startup, startup);
     }
 
     /** One iteration before the member participates: contacts the peers, then replays the journal. May block. */
     public void begin(final long nowNs)
     {
-        beginning.work(nowNs);
+        startup.work(nowNs);
         form();
     }
 
     /** The first half of an iteration, after frames from peers and before frames from clients. */
     public int prepare(final long nowNs)
     {
-        return beginning.work(nowNs) + (state == null ? 0 : state.onDurable());
+        return startup.work(nowNs) + (state == null ? 0 : state.onDurable());
     }
 
     /**
@@ -112,7 +110,7 @@ public final class MemberDuty
         return workCount;
     }
 
-    /** Lets pulses replace unchanged heartbeats. Call this before the first iteration. */
+    /** Lets the node's pulses replace this log's heartbeats while it is idle. Call this before the first iteration. */
     public void enableStandingHeartbeats(final StandingLinks newStanding)
     {
         standing = newStanding;
@@ -156,10 +154,11 @@ public final class MemberDuty
 
     private int form()
     {
-        if (beginning.isFormed())
+        if (startup.isFormed())
         {
-            state = new ReplicaState(member, beginning.members(), strangers, mailbox);
+            state = new ReplicaState(member, startup.members(), senders, mailbox);
             state.membership.obey(member.metrics.control());
+            routeBootstrapFrames(state.membership, state.membership);
             if (standing != null)
             {
                 state.enableStandingHeartbeats(standing);
@@ -169,7 +168,7 @@ public final class MemberDuty
             takingPart.countDown();
             return 1;
         }
-        final long missing = beginning.missing();
+        final long missing = startup.missing();
         // If none is missing but the cluster has not formed, one member knows another by an older directory, and is
         // notifying it. Keep the previous set.
         if (missing != MemberSet.EMPTY)
@@ -179,9 +178,10 @@ public final class MemberDuty
         return 0;
     }
 
-    private HelloInbox greeted()
+    private void routeBootstrapFrames(final HelloInbox helloInbox, final Admissions admissionInbox)
     {
-        return state == null ? beginning : state.membership;
+        hellos = new HelloAdapter(config.peerIdentity(), ANY_MEMBER, helloInbox);
+        admissions = new AdmissionAdapter(config.peerIdentity(), admissionInbox);
     }
 
     public void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
@@ -189,7 +189,7 @@ public final class MemberDuty
         final int templateId = PeerAdapter.templateId(buffer, offset, length);
         if (templateId == HelloAdapter.TEMPLATE_ID)
         {
-            greetings.onFrame(buffer, offset, length);
+            hellos.onFrame(buffer, offset, length);
         }
         else if (AdmissionAdapter.takes(templateId))
         {
@@ -209,38 +209,10 @@ public final class MemberDuty
         }
         else
         {
-            final int speaker = neighbours.speakerOf(buffer, offset, length);
-            if (speaker != MemberSet.NOBODY)
+            final int senderId = runningCluster.speakerOf(buffer, offset, length);
+            if (senderId != MemberSet.NOBODY)
             {
-                beginning.onNeighbour(speaker);
-            }
-        }
-    }
-
-    /** Routes admission messages to the startup phase or, once formed, to the membership manager. */
-    private final class AdmissionsNow implements Admissions
-    {
-        @Override
-        public void onApplication(
-            final int from, final long incarnationDigest, final String address, final boolean autoReplace)
-        {
-            if (state != null)
-            {
-                state.membership.onApplication(from, incarnationDigest, address, autoReplace);
-            }
-        }
-
-        @Override
-        public void onAdmission(
-            final int from, final long fromSlot, final long formation, final DirectBuffer description)
-        {
-            if (state != null)
-            {
-                state.membership.onAdmission(from, fromSlot, formation, description);
-            }
-            else
-            {
-                beginning.onAdmission(from, fromSlot, formation, description);
+                startup.onNeighbour(senderId);
             }
         }
     }

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntToLongFunction;
-import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
@@ -17,7 +14,6 @@ import io.synod.applier.MachineBridge;
 import io.synod.backup.RestoreMark;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
-import io.synod.member.clients.DecidedWaiters;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.BootstrapSenders;
@@ -38,6 +34,7 @@ import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 import io.synod.retention.RetentionManager;
+import io.synod.retention.SnapshotSections;
 import io.synod.role.StandingLinks;
 import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
@@ -48,7 +45,6 @@ import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
-import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberOrder;
@@ -59,14 +55,14 @@ import io.synod.transport.client.SnapshotAnswer;
 /** The replica of a formed cluster, and the parts that connect it with peers, clients and the state machine. */
 final class ReplicaState
 {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
+    private final Member member;
     private final MemberConfig config;
     private final Group group;
     final MembershipManager membership;
     private final MappedJournal journal;
     private final MemberMetrics metrics;
-    private final DecidedWaiters waiters;
     private final Replica replica;
     private final ReplicaView view;
     private final PeerAdapter peerAdapter;
@@ -75,15 +71,11 @@ final class ReplicaState
     private final MachineBridge bridge;
     private final ApplierMailbox mailbox;
     private final GuardedLimit limit;
-    private final Sleeper feeder;
-    private final RetentionManager keeper;
-    private final AtomicLong released;
-    private final AtomicBoolean isUpgraded;
+    private final RetentionManager retention;
     private final LogReport logReport;
     private final SnapshotAdapter snapshotAdapter;
     private final AeronResponseLinks links;
-    private final Supplier<LiveOptions> changedOptions;
-    private final DecisionLatencies times;
+    private final DecisionLatencies latencies;
     private final CaughtUp caughtUp;
     private final IntToLongFunction ackedThrough;
     private long durablePosition;
@@ -93,49 +85,46 @@ final class ReplicaState
     private long announcedThrough;
     private Role role = Role.FOLLOWER;
 
-    /** Replays the journal. {@code begun} is the starting membership; the mailbox is null without a state machine. */
+    /** Replays the journal. {@code initial} is the starting membership; the mailbox is null without a state machine. */
     ReplicaState(
-        final Member member, final KnownMembers begun, final BootstrapSenders strangers, final ApplierMailbox mailbox)
+        final Member member, final KnownMembers initial, final BootstrapSenders senders, final ApplierMailbox mailbox)
     {
         final MemberSnapshots snapshots = member.snapshots;
         final FrameSink peers = member.wiring.peers();
         config = member.config;
         journal = member.journal;
         metrics = member.metrics;
-        waiters = member.waiters;
-        isUpgraded = member.isUpgraded();
+        this.member = member;
         this.mailbox = mailbox;
         limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
         links = member.links;
-        feeder = links.feeder;
-        group = begun.newGroup();
+        group = initial.newGroup();
         final PeerIdentity identity = new PeerIdentity(config.peerIdentity(), group);
         replica = new Replica(config.replica(), group, journal,
-            new PeerEncoder(identity, peers), snapshots.newestLog(), RestoreMark.read(config.directory()).nextSlot());
+            new PeerEncoder(identity, peers), SnapshotSections.newestLog(snapshots.store),
+             RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
         view = replica.view();
         ackedThrough = view::ackedThroughOf;
         final int windowSlots = config.replica().limits().windowSlots();
-        times = new DecisionLatencies(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
+        latencies = new DecisionLatencies(metrics, SystemNanoClock.INSTANCE, config.isNamed() ? 1 : windowSlots);
         peerAdapter = new PeerAdapter(identity, replica.inbox());
         final Services services = new Services();
-        membership = new MembershipManager(config, replica, member.wiring.streams().peers(), strangers, begun,
+        membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
             services::hasOlderMember, peerAdapter::speakersOfFirstVersion, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
         service = new ClientService(replica,
             config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage()),
             links, links, services);
-        service.formation(begun.formation());
+        service.formation(initial.formation());
         requestAdapter = new RequestAdapter(config.identity(), config.memberId(), links.checked(
             service, this::ownerOf, limit));
-        changedOptions = member::takeChanged;
         final LiveOptions options = member.options();
         service.limits(options.clients());
-        keeper = snapshots.newKeeper(
+        retention = snapshots.newRetentionManager(
             options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
-        released = snapshots.released;
-        logReport = new LogReport(replica, journal, keeper, snapshots.store, metrics);
-        snapshotAdapter = new SnapshotAdapter(identity, keeper.inbox());
+        logReport = new LogReport(replica, journal, retention, snapshots.store, metrics);
+        snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         bridge = mailbox == null ? null :
             new MachineBridge(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
     }
@@ -180,7 +169,7 @@ final class ReplicaState
     void onSnapshotFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         snapshotAdapter.onFrame(buffer, offset, length);
-        feeder.wake();
+        links.feeder.wake();
     }
 
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
@@ -204,47 +193,47 @@ final class ReplicaState
 
     int work(final long nowNs, final long timeNs)
     {
-        final boolean isAsked = hasPassedQueries;
-        final LiveOptions options = changedOptions.get();
+        final boolean hadPassedQueries = hasPassedQueries;
+        final LiveOptions options = member.takeChanged();
         if (options != null)
         {
-            keeper.retain(options.retention(), options.maxBytes());
+            retention.retain(options.retention(), options.maxBytes());
             service.limits(options.clients());
         }
-        keeper.release(released.get());
+        retention.release(member.snapshots.released.get());
         membership.work(nowNs);
         limit.onClusterVersion(clusterVersion());
-        final int hosted = bridge == null ? 0 : bridge.work(nowNs);
-        final int done = hosted + replica.doWork(nowNs, timeNs) + membership.carryOutOrders();
+        final int machineWork = bridge == null ? 0 : bridge.work(nowNs);
+        final int replicaWork = machineWork + replica.doWork(nowNs, timeNs) + membership.carryOutOrders();
         final int passed = bridge == null ? 0 : bridge.passQueries(nowNs);
-        final int kept = keeper.work(nowNs);
-        final boolean isNews = replica.decidedThrough() != announcedThrough;
+        final int retentionWork = retention.work(nowNs);
+        final boolean hasNewlyDecided = replica.decidedThrough() != announcedThrough;
         publishRole();
-        final boolean isLeft = isNews && bridge != null && !bridge.applyShort();
-        final int workCount = done + passed + kept + service.work(nowNs);
+        final boolean needsApplier = hasNewlyDecided && bridge != null && !bridge.applyShort();
+        final int workCount = replicaWork + passed + retentionWork + service.work(nowNs);
         if (role == Role.LEADER)
         {
-            times.onProposed(view.proposedThrough(), service.commands(), nowNs);
-            times.onProgress(replica.decidedThrough(), MemberSet.without(group.voters(), config.memberId()),
+            latencies.onProposed(view.proposedThrough(), service.commands(), nowNs);
+            latencies.onProgress(replica.decidedThrough(), MemberSet.without(group.voters(), config.memberId()),
                 ackedThrough);
         }
-        if (workCount > 0 || isNews)
+        if (workCount > 0 || hasNewlyDecided)
         {
             publish();
             announcedThrough = replica.decidedThrough();
         }
-        waiters.onStep(announcedThrough);
-        isActive = isNews || hosted + passed + kept > 0 || view.acceptedThrough() > announcedThrough ||
-            metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
+        member.waiters.onStep(announcedThrough);
+        isActive = hasNewlyDecided || machineWork + passed + retentionWork > 0 ||
+            view.acceptedThrough() > announcedThrough || metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
         // For queries, wake the applier one iteration later, so that the driver first sends the leadership check.
         hasPassedQueries = passed > 0;
-        if (mailbox != null && (isLeft || isAsked))
+        if (mailbox != null && (needsApplier || hadPassedQueries))
         {
             mailbox.applier().wake();
         }
-        if (isNews && metrics.get(Metric.SUBSCRIPTIONS) > 0)
+        if (hasNewlyDecided && metrics.get(Metric.SUBSCRIPTIONS) > 0)
         {
-            feeder.wake();
+            links.feeder.wake();
         }
         return workCount;
     }
@@ -266,11 +255,12 @@ final class ReplicaState
     long restNs()
     {
         // The applier's progress is read before the metrics, and the metrics can make the replica ready to lead.
-        final long keeperNs = keeper.restNs();
+        final long retentionNs = retention.restNs();
         // Without periodic heartbeats, losing a peer causes no work, so nothing else publishes the metrics.
         publish();
-        final long hostedNs = bridge == null ? Replica.UNTIL_WOKEN : bridge.restNs();
-        final long partsNs = Math.min(Math.min(keeperNs, hostedNs), Math.min(service.restNs(), membership.restNs()));
+        final long machineNs = bridge == null ? Replica.UNTIL_WOKEN : bridge.restNs();
+        final long partsNs =
+            Math.min(Math.min(retentionNs, machineNs), Math.min(service.restNs(), membership.restNs()));
         return partsNs == 0 ? 0 : Math.min(partsNs, replica.restNs());
     }
 
@@ -303,7 +293,7 @@ final class ReplicaState
         return best != MemberSet.NOBODY && replica.handOver(best) >= 0;
     }
 
-    /** Ties are broken by a hash of the log id, so that a stopping node spreads its logs over its peers. */
+    /** Compares two successors. The log id breaks ties, so that a stopping node spreads its logs over its peers. */
     private boolean isBetter(final int peer, final int other)
     {
         if (rank(peer) != rank(other))
@@ -326,7 +316,7 @@ final class ReplicaState
         {
             metrics.elections().onRole(role, replica);
             role = replica.role();
-            times.restart(view.proposedThrough(), service.commands());
+            latencies.restart(view.proposedThrough(), service.commands());
             if (bridge != null)
             {
                 bridge.onRole(role);
@@ -343,7 +333,7 @@ final class ReplicaState
     private void publish()
     {
         publishRole();
-        // A ballot without a living leader counts as no leader.
+        // A ballot without a live leader is published as no leader.
         final long leaderBallot = view.isLeaderAlive() ? replica.leaderBallot() : Ballot.NONE;
         if (leaderBallot != Ballot.NONE)
         {
@@ -352,7 +342,7 @@ final class ReplicaState
         metrics.set(Metric.LEADER_BALLOT, leaderBallot);
         metrics.set(Metric.LEADER_DECIDED_THROUGH, leaderBallot == Ballot.NONE || role == Role.LEADER ?
             replica.decidedThrough() : view.decidedThroughOf(Ballot.memberId(leaderBallot)));
-        caughtUp.look(leaderBallot);
+        caughtUp.check(leaderBallot);
         metrics.set(Metric.MEMBERS, group.membership().members());
         metrics.members(membership.addresses());
         metrics.set(Metric.HEARS, heard());
@@ -408,7 +398,7 @@ final class ReplicaState
         public int clusterVersion()
         {
             final int version = ReplicaState.this.clusterVersion();
-            return version == 0 && isUpgraded.get() ? PRODUCERS_SINCE_VERSION : version;
+            return version == 0 && member.isUpgraded().get() ? PRODUCERS_SINCE_VERSION : version;
         }
 
         @Override
@@ -427,12 +417,6 @@ final class ReplicaState
         public String client()
         {
             return links.client();
-        }
-
-        @Override
-        public void onThrottled(final String line)
-        {
-            links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
         }
 
         @Override
@@ -484,7 +468,7 @@ final class ReplicaState
             if (mailbox == null)
             {
                 service.machineResponses().onMachineAnswer(
-                    connectionId, sessionId, MachineReplies.NO_MACHINE, NOTHING, 0, 0);
+                    connectionId, sessionId, MachineReplies.NO_MACHINE, EMPTY, 0, 0);
             }
             else
             {
@@ -512,7 +496,7 @@ final class ReplicaState
             if (bridge == null || length > ReplicatedStateMachine.Query.MAX_LENGTH)
             {
                 service.machineResponses().onMachineAnswer(connectionId, nonce,
-                    bridge == null ? MachineReplies.NO_MACHINE : MachineReplies.FAILED, NOTHING, 0, 0);
+                    bridge == null ? MachineReplies.NO_MACHINE : MachineReplies.FAILED, EMPTY, 0, 0);
             }
             else
             {
@@ -523,7 +507,7 @@ final class ReplicaState
         @Override
         public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
         {
-            return keeper.takeSnapshot(connectionId, nonce);
+            return retention.takeSnapshot(connectionId, nonce);
         }
     }
 

@@ -138,7 +138,7 @@ public final class Option<T>
         return constraint == null ? range : range + "; " + constraint;
     }
 
-    /** A value as it is written in an options file; empty if it stands for "not set". */
+    /** A value as it is written in an options file; empty if it means "not set". */
     public String format(final T value)
     {
         return value == null ? "" : type.formatter().apply(value);

@@ -30,7 +30,7 @@ public final class OptionText
         "must be a number, optionally followed by k, m or g for 1024, 1024^2 or 1024^3";
     private static final char REPLACEMENT = '\uFFFD';
 
-    /** Also invisible characters, which come with text copied from a web page. */
+    /** Includes invisible characters, which come with text copied from a web page. */
     private static final Pattern BLANKS_AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
     private static final Pattern QUOTED = Pattern.compile("(['\"]).*\\1|\u201C.*\u201D|\u2018.*\u2019");
     private static final Pattern VARIABLE = Pattern.compile("\\$[({]|^\\$\\w");

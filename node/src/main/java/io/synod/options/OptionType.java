@@ -15,7 +15,7 @@ import io.synod.protocol.ConfigException;
  *
  * @param form      what a value looks like, for the manual.
  * @param parser    takes the name of the option, for error messages, and the text.
- * @param formatter writes a value so that the parser reads it back; empty for a value that stands for "not set".
+ * @param formatter writes a value so that the parser reads it back; empty for a value that means "not set".
  * @param <T>       type of the values.
  */
 public record OptionType<T>(String form, BiFunction<String, String, T> parser, Function<T, String> formatter)
@@ -25,9 +25,9 @@ public record OptionType<T>(String form, BiFunction<String, String, T> parser, F
     public static final OptionType<Integer> COUNT = new OptionType<>("number", OptionText::integer, String::valueOf);
     public static final OptionType<Integer> SIZE =
         new OptionType<>("size", OptionText::integer, bytes -> OptionText.ofSize(bytes));
-    /** {@link Long#MAX_VALUE} stands for "not set". */
+    /** {@link Long#MAX_VALUE} means "not set". */
     public static final OptionType<Long> LONG_SIZE = new OptionType<>("size", OptionText::size, OptionText::ofSize);
-    /** Nanoseconds. {@link Long#MAX_VALUE} stands for "not set". */
+    /** Nanoseconds. {@link Long#MAX_VALUE} means "not set". */
     public static final OptionType<Long> DURATION =
         new OptionType<>("duration", OptionText::durationOrNanoseconds, OptionText::ofDuration);
     /** Null for an empty text. */

@@ -41,11 +41,7 @@ public final class OptionValues
         this.settings = settings;
     }
 
-    /**
-     * Parses an options file.
-     *
-     * @throws ConfigException if a value is invalid, or a name is not among the known options.
-     */
+    /** Parses an options file. Throws {@link ConfigException} for an invalid value or an unknown name. */
     public static OptionValues parse(final Properties properties, final Collection<Option<?>> known)
     {
         OptionValues values = DEFAULTS;
@@ -57,11 +53,7 @@ public final class OptionValues
         return values;
     }
 
-    /**
-     * Looks up an option.
-     *
-     * @throws ConfigException if there is none with that name.
-     */
+    /** Looks up an option. Throws {@link ConfigException} if there is none with that name. */
     public static Option<?> find(final String name, final Collection<Option<?>> known)
     {
         final Set<String> names = new TreeSet<>();
@@ -86,11 +78,7 @@ public final class OptionValues
             String.join(", ", names));
     }
 
-    /**
-     * The value of an option, or its default.
-     *
-     * @throws ConfigException if the option is required and not set.
-     */
+    /** The value of an option, or its default. Throws {@link ConfigException} if a required option is not set. */
     @SuppressWarnings("unchecked") // Only with() stores a value, and it takes one of the option's type.
     public <T> T get(final Option<T> option)
     {
@@ -114,11 +102,7 @@ public final class OptionValues
         return option.format(get(option));
     }
 
-    /**
-     * Returns a copy with one more value.
-     *
-     * @throws ConfigException if the value is outside the option's range.
-     */
+    /** Returns a copy with one more value. Throws {@link ConfigException} if it is outside the option's range. */
     public <T> OptionValues with(final Option<T> option, final T value)
     {
         return with(option, option.name(), value);

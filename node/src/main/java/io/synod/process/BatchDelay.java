@@ -2,15 +2,13 @@
 package io.synod.process;
 
 /**
- * Decides when a leader polls its clients. While entries are in flight it waits briefly, so that the next entry holds
- * more commands. An entry costs the same number of system calls regardless of its length, so many short ones would keep
- * all members busy.
+ * Decides when a leader polls its clients. While entries are in flight it waits briefly, so that the next entry
+ * contains more commands. An entry costs the same number of system calls regardless of its length, so many short
+ * entries would keep all members busy.
  */
 final class BatchDelay
 {
-    /**
-     * The usual wait between two polls. It applies only while at least {@link #ENOUGH_UNDER_WAY} entries are in flight.
-     */
+    /** The usual wait between two polls, while at least {@link #ENOUGH_UNDER_WAY} entries are in flight. */
     static final long GATHER_NS = 100_000L;
     static final int ENOUGH_UNDER_WAY = 4;
 
@@ -33,7 +31,7 @@ final class BatchDelay
         return undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - foundNs < gatherNs;
     }
 
-    /** A poll that found frames begins the next wait. An empty one does not, because a waiting thread cannot sleep. */
+    /** A poll that found frames begins the next wait. An empty poll does not, because a waiting thread cannot sleep. */
     void onPolled(final long nowNs, final int frames)
     {
         if (frames > 0)

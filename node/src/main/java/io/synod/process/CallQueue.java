@@ -31,7 +31,17 @@ final class CallQueue
 
     void add(final Runnable call)
     {
-        executor.execute(() -> run(call));
+        executor.execute(() ->
+        {
+            try
+            {
+                call.run();
+            }
+            catch (final Throwable ex)
+            {
+                errors.onError(ex);
+            }
+        });
     }
 
     /** Rejects further calls, and waits at most a second for the queued ones. */
@@ -45,18 +55,6 @@ final class CallQueue
         catch (final InterruptedException ex)
         {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private void run(final Runnable call)
-    {
-        try
-        {
-            call.run();
-        }
-        catch (final Throwable ex)
-        {
-            errors.onError(ex);
         }
     }
 }

@@ -34,9 +34,9 @@ final class ClientErrorLimit implements ErrorHandler
         final String kind = error.getClass().getName() + " at " + (stack.length == 0 ? "an unknown place" : stack[0]);
         final Set<String> texts = textsOfKind.computeIfAbsent(kind, key -> new HashSet<>());
         final String text = String.valueOf(error.getMessage());
-        final boolean isWrittenDown =
+        final boolean isLoggedAsIs =
             texts.contains(text) || texts.size() < DISTINCT_OF_A_KIND && texts.add(text);
-        log.onError(isWrittenDown ? error : others.computeIfAbsent(kind, key -> new IllegalStateException(
+        log.onError(isLoggedAsIs ? error : others.computeIfAbsent(kind, key -> new IllegalStateException(
             "more errors of the kind " + key + ", with other texts")));
     }
 }

@@ -6,41 +6,70 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.EpochNanoClock;
-import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import io.synod.logs.ReplicaRouter;
+import io.synod.member.MemberDuty;
+import io.synod.member.clients.NodeStreams;
+import io.synod.transport.FrameGroups;
+import io.synod.transport.aeron.ClientIngress;
+import io.synod.transport.aeron.ControlledFrameHandler;
+import io.synod.transport.aeron.FrameHandler;
+import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.TransportDriver;
 
-/** The thread that runs the media driver and the node's replicas. */
+/**
+ * The replica thread's loop. Each step runs the media driver, passes the frames from peers and clients to their logs,
+ * and runs the replicas.
+ */
 final class DutyCycle implements Agent
 {
-    /** After moving this many bytes in a step, the media driver may have more to send. */
+    /** The media driver may have more to send after a step in which it moved this many bytes. */
     private static final int MANY_BYTES = 4096;
 
-    /** More than the heartbeats and keep-alives of one step. */
+    /** A step that moves this many bytes has carried more than heartbeats and keep-alives. */
     private static final int TRANSFER_BYTES = 1024;
+    private static final int FRAGMENT_LIMIT = 256;
+    /** Higher, because commands polled together become one entry, whose cost hardly depends on their number. */
+    private static final int CLIENT_FRAGMENT_LIMIT = 512;
 
     private final TransportDriver driver;
-    private final ReplicaDuty replicas;
-    private final NanoClock nanoClock;
+    private final PeerChannels peers;
+    private final ClientIngress ingress;
+    private final MemberDuty main;
+    /** Null without the option {@code namedLogs}: log 0 then rejects the frames of other logs. */
+    private final ReplicaRouter named;
+    private final FrameHandler peerFrames;
+    private final ControlledFrameHandler clientFrames;
+    private final BatchDelay batchDelay = new BatchDelay();
     private final EpochNanoClock epochClock;
     private final String name;
     private final AtomicLong steps = new AtomicLong();
     private volatile Path threadPath;
     private boolean isActive;
+    /** Whether the clients were not polled in the last step, so that their commands accumulate. */
+    private boolean isGathering;
+    /** The part of the last step's work count that comes from receiving peers' frames, which leaves nothing to send. */
+    private int peerFragments;
 
     DutyCycle(
         final TransportDriver driver,
-        final ReplicaDuty replicas,
-        final NanoClock nanoClock,
+        final NodeStreams streams,
+        final MemberDuty main,
+        final ReplicaRouter named,
         final EpochNanoClock epochClock,
         final String name)
     {
         this.driver = driver;
-        this.replicas = replicas;
-        this.nanoClock = nanoClock;
+        peers = streams.peers();
+        ingress = streams.ingress();
+        this.main = main;
+        this.named = named;
+        peerFrames = named == null ? main::onPeerFrame : this::onPeerFrame;
+        clientFrames = named == null ? main::onClientFrame : this::onClientFrame;
         this.epochClock = epochClock;
         this.name = name;
     }
@@ -48,7 +77,10 @@ final class DutyCycle implements Agent
     @Override
     public void onStart()
     {
-        replicas.onStart();
+        if (named != null)
+        {
+            named.onStart();
+        }
         try
         {
             threadPath = Path.of("/proc").resolve(Files.readSymbolicLink(Path.of("/proc/thread-self")));
@@ -76,28 +108,78 @@ final class DutyCycle implements Agent
     public int doWork()
     {
         steps.setRelease(steps.getPlain() + 1);
-        final long nowNs = nanoClock.nanoTime();
-        driver.busy(replicas.isBusy());
+        final long nowNs = System.nanoTime();
+        driver.busy(isBusy());
         final int moved = driver.doWork();
-        final int workCount = replicas.doWork(nowNs, epochClock.nanoTime());
+        final int workCount = runReplicas(nowNs);
         // With one command in flight, only the fsync is left, and it need not wait for the syncer's thread.
-        final boolean isIdle =
-            workCount == replicas.peerFragments() && (moved == 0 || moved < MANY_BYTES && !replicas.isBusy());
-        final int forced = replicas.force(isIdle);
+        final boolean isIdle = workCount == peerFragments && (moved == 0 || moved < MANY_BYTES && !isBusy());
+        final int forced = main.force(isIdle);
         if (forced > 0)
         {
             // The leader is waiting for this vote, so queue it before the driver's next iteration.
-            replicas.doWork(nanoClock.nanoTime(), epochClock.nanoTime());
+            runReplicas(System.nanoTime());
         }
-        isActive = replicas.takeActive() || moved >= TRANSFER_BYTES;
+        isActive = (named != null && named.takeActive()) || main.isActive() || moved >= TRANSFER_BYTES;
         final int allWork = moved + workCount + forced;
-        if (allWork > 0 || !replicas.isGathering())
+        if (allWork > 0 || !isGathering)
         {
             return allWork;
         }
         // Do not sleep: commands may be waiting unpolled, and nothing would wake this thread for them.
         YieldingIdleStrategy.INSTANCE.idle();
         return 1;
+    }
+
+    private int runReplicas(final long nowNs)
+    {
+        final long timeNs = epochClock.nanoTime();
+        peerFragments = peers.poll(peerFrames, FRAGMENT_LIMIT);
+        int workCount = peerFragments + main.prepare(nowNs);
+        if (main.takesPart())
+        {
+            isGathering = batchDelay.isWaiting(nowNs, undecidedSlots());
+            final int frames = isGathering ? 0 : ingress.poll(clientFrames, CLIENT_FRAGMENT_LIMIT);
+            batchDelay.onPolled(nowNs, frames);
+            workCount += frames;
+        }
+        workCount += main.doWork(nowNs, timeNs);
+        return named == null ? workCount : workCount + named.doWork(nowNs, timeNs);
+    }
+
+    private long undecidedSlots()
+    {
+        // A named log with a full window must not lengthen the wait of all other logs.
+        return Math.max(
+            main.undecidedSlots(), named == null ? 0 : Math.min(BatchDelay.ENOUGH_UNDER_WAY, named.undecidedSlots()));
+    }
+
+    /**
+     * Whether a leader has entries in flight, or many logs have work. The media driver then continues as long as it has
+     * work. At one datagram per step, frames would queue up until every campaign times out.
+     */
+    private boolean isBusy()
+    {
+        return undecidedSlots() >= BatchDelay.BUSY || named != null && named.isCrowded();
+    }
+
+    private void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int id = FrameGroups.of(buffer, offset, length);
+        if (id == 0)
+        {
+            main.onPeerFrame(buffer, offset, length);
+        }
+        else
+        {
+            named.onPeerFrame(id, buffer, offset, length);
+        }
+    }
+
+    private boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int id = FrameGroups.of(buffer, offset, length);
+        return id == 0 ? main.onClientFrame(buffer, offset, length) : named.onClientFrame(id, buffer, offset, length);
     }
 
     /** Whether the last step had more to do than heartbeats and keep-alives. */
@@ -109,7 +191,11 @@ final class DutyCycle implements Agent
     @Override
     public void onClose()
     {
-        replicas.onClose();
+        main.onClose();
+        if (named != null)
+        {
+            named.onClose();
+        }
     }
 
     @Override

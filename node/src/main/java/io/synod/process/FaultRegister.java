@@ -21,7 +21,7 @@ import io.synod.support.Daemon;
  */
 final class FaultRegister implements AutoCloseable
 {
-    /** A heap reserve that is released at the first fault. It is split into pieces that any collector can place. */
+    /** A heap reserve that is released at the first fault. It is split into pieces, which are easier to allocate. */
     private static final int RESERVE_PIECES = 8;
     private static final int RESERVE_PIECE_LENGTH = 128 << 10;
 
@@ -60,7 +60,7 @@ final class FaultRegister implements AutoCloseable
     void onError(final Throwable error)
     {
         final Throwable fault = error instanceof OutOfMemoryError ? heapFault :
-            MappingFault.isMeantBy(error) ? mappingFault : error;
+            MappingFault.isAbout(error) ? mappingFault : error;
         if (first.compareAndSet(null, fault))
         {
             unusedReserve = null;

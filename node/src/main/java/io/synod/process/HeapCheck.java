@@ -13,7 +13,7 @@ final class HeapCheck
     private static final int TABLES = 2;
 
     /** Heap for everything but the tables. */
-    private static final int HEAP_BESIDE = 16 * MIB;
+    private static final int OTHER_HEAP = 16 * MIB;
 
     private HeapCheck()
     {
@@ -23,9 +23,9 @@ final class HeapCheck
     static void check(final Limits limits, final long heapLength)
     {
         final long tablesLength = tablesLength(limits);
-        if (heapLength < tablesLength + HEAP_BESIDE / 4)
+        if (heapLength < tablesLength + OTHER_HEAP / 4)
         {
-            final long needed = (tablesLength * 3 / 2 + HEAP_BESIDE) / MIB;
+            final long needed = (tablesLength * 3 / 2 + OTHER_HEAP) / MIB;
             throw new ConfigException("this process may have " + heapLength / MIB + " MiB of heap, and a member with " +
                 "limits.maxSessions=" + limits.maxSessions() + " and limits.rememberedRequests=" +
                 limits.rememberedRequests() + " needs " + needed + ": start java with -Xmx" + needed +
@@ -34,9 +34,9 @@ final class HeapCheck
     }
 
     /** The heap left for the state machine and the rest of the process when all sessions are open. */
-    static long heapBeside(final Limits limits)
+    static long freeHeap(final Limits limits)
     {
-        return Math.max(0, Runtime.getRuntime().maxMemory() - tablesLength(limits) - HEAP_BESIDE);
+        return Math.max(0, Runtime.getRuntime().maxMemory() - tablesLength(limits) - OTHER_HEAP);
     }
 
     /** Bytes of the session tables when all sessions are open. A copy of one of them must fit into a buffer. */

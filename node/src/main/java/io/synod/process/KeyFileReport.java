@@ -41,14 +41,7 @@ final class KeyFileReport implements Runnable
                 (fingerprint == metrics.get(Metric.KEYS_FINGERPRINT) ? " (unchanged)" : ": " + state.keys()));
             metrics.set(Metric.KEYS_FINGERPRINT, fingerprint);
         }
-        if (state.problem() == null)
-        {
-            metrics.alarms().clear(AlarmKind.KEY_FILE);
-        }
-        else
-        {
-            metrics.alarms().raise(AlarmKind.KEY_FILE, state.problem());
-        }
+        metrics.alarms().set(AlarmKind.KEY_FILE, state.problem());
         reported = state;
     }
 }

@@ -6,23 +6,19 @@ import java.net.InetSocketAddress;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.Probe;
-import io.synod.transport.aeron.ProbeResponder;
 import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.AlarmKind;
-import io.synod.transport.keys.Keys;
-import io.synod.transport.keys.UnknownSecrets;
 
 /**
  * Detects one-way link failures. Aeron sends nothing to a member that does not acknowledge, so neither side hears the
- * other. But each member probes its silent peers. One that receives a peer's probes, and no reply to its own, knows
- * that its outgoing datagrams are lost. This class also detects a silent peer that uses an unknown secret.
+ * other. But each member probes its silent peers. A member that receives a peer's probes, and no reply to its own,
+ * knows that its outgoing datagrams are lost. This class also detects a silent peer that uses an unknown secret.
  */
 final class LinkWatch
 {
@@ -34,15 +30,10 @@ final class LinkWatch
     private final int memberId;
     private final MemberAddresses members;
     private final MemberMetrics metrics;
-    private final Supplier<Keys> keys;
-    private final ProbeResponder probes;
-    private final UnknownSecrets unknownSecrets;
+    private final TransportDriver driver;
     private final CallQueue calls;
-    private long lookedNs;
-    /**
-     * The previous attempt's result. A result is reported only if it repeats, because a member that has just started
-     * replies late.
-     */
+    private long checkedNs;
+    /** The previous result. Only a repeated result is reported, because a starting member replies late. */
     private String lostBefore = "";
 
     LinkWatch(
@@ -55,18 +46,16 @@ final class LinkWatch
         this.memberId = memberId;
         this.members = members;
         this.metrics = metrics;
-        keys = driver::keys;
-        probes = driver.probes();
-        unknownSecrets = driver.unknownSecrets();
+        this.driver = driver;
         this.calls = calls;
-        lookedNs = System.nanoTime();
+        checkedNs = System.nanoTime();
     }
 
-    void look(final long nowNs)
+    void check(final long nowNs)
     {
-        if (nowNs - lookedNs >= INTERVAL_NS)
+        if (nowNs - checkedNs >= INTERVAL_NS)
         {
-            lookedNs = nowNs;
+            checkedNs = nowNs;
             final long silent = MemberSet.without(members.members(), memberId) & ~metrics.get(Metric.HEARS);
             if (silent == MemberSet.EMPTY)
             {
@@ -87,9 +76,9 @@ final class LinkWatch
         for (int peer = MemberSet.first(silent); peer != MemberSet.NOBODY; peer = MemberSet.next(silent, peer))
         {
             final boolean isSilent =
-                Probe.ask(members.address(peer), keys.get(), memberId, TIMEOUT_MS).reach() == Probe.Reach.SILENT;
+                Probe.ask(members.address(peer), driver.keys(), memberId, TIMEOUT_MS).reach() == Probe.Reach.SILENT;
             unanswered = isSilent ? MemberSet.with(unanswered, peer) : unanswered;
-            if (isSilent && probes.wasAskedBy(peer, RECENT_NS))
+            if (isSilent && driver.probes().wasAskedBy(peer, RECENT_NS))
             {
                 lost.add(Integer.toString(peer));
             }
@@ -97,15 +86,8 @@ final class LinkWatch
         reportUnknownSecrets(unanswered & ~metrics.get(Metric.HEARS));
         final boolean isSure = lost.length() > 0 && lost.toString().equals(lostBefore);
         lostBefore = lost.toString();
-        if (!isSure)
-        {
-            metrics.alarms().clear(AlarmKind.LINK_ONE_WAY);
-        }
-        else
-        {
-            metrics.alarms().raise(AlarmKind.LINK_ONE_WAY,
-                "datagrams to member " + lost + " are lost, but datagrams from there arrive");
-        }
+        metrics.alarms().set(AlarmKind.LINK_ONE_WAY,
+            isSure ? "datagrams to member " + lost + " are lost, but datagrams from there arrive" : null);
     }
 
     /** Checks whether the hosts of peers that ignore probes send datagrams with a secret that this member lacks. */
@@ -116,7 +98,7 @@ final class LinkWatch
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
             final InetAddress host = new InetSocketAddress(members.address(peer).host(), 0).getAddress();
-            final OptionalInt secretId = unknownSecrets.usedBy(host, System.nanoTime() - 2 * INTERVAL_NS);
+            final OptionalInt secretId = driver.unknownSecrets().usedBy(host, System.nanoTime() - 2 * INTERVAL_NS);
             if (secretId.isPresent())
             {
                 found = MemberSet.with(found, peer);
@@ -124,14 +106,7 @@ final class LinkWatch
             }
         }
         metrics.set(Metric.UNKNOWN_SECRET, found);
-        if (found == MemberSet.EMPTY)
-        {
-            metrics.alarms().clear(AlarmKind.UNKNOWN_SECRET);
-        }
-        else
-        {
-            metrics.alarms().raise(AlarmKind.UNKNOWN_SECRET, cause.toString());
-        }
+        metrics.alarms().set(AlarmKind.UNKNOWN_SECRET, found == MemberSet.EMPTY ? null : cause.toString());
     }
 
     void close()

@@ -20,7 +20,7 @@ final class MappingFault extends InternalError
     }
 
     /** Whether an error of the JVM is about mapped memory. */
-    static boolean isMeantBy(final Throwable error)
+    static boolean isAbout(final Throwable error)
     {
         return error instanceof InternalError internal && SystemErrors.isMappingFault(internal);
     }

@@ -158,7 +158,7 @@ public final class MetricsFile implements AutoCloseable
         return new UnsafeBuffer(buffer, METADATA_OFFSET + METADATA_LENGTH + VALUES_LENGTH, ERRORS_LENGTH);
     }
 
-    /** Writes the final values, unless the disk is stalled. Buffers that others hold stay readable. */
+    /** Writes the final values, unless the disk is stalled. The buffers that were handed out stay readable. */
     @Override
     public void close()
     {

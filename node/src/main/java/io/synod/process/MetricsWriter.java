@@ -92,7 +92,7 @@ final class MetricsWriter implements AutoCloseable
         }
         catch (final Throwable ex)
         {
-            // Out of memory or space, or a disk failure, which others report. The next attempt may succeed.
+            // Out of memory or space, or a disk failure, which other threads report. The next attempt may succeed.
             return;
         }
     }

@@ -28,10 +28,8 @@ final class NodeLog
 {
     private static final String LOGGER = "io.synod";
 
-    /**
-     * How long a missing leader or member is tolerated before it is logged. A normal startup or failover is quicker.
-     */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A missing leader or member is logged after this time. A normal startup or failover is quicker. */
+    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** After this long something is wrong, not merely late. */
     private static final long ADVICE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -58,7 +56,7 @@ final class NodeLog
     };
     private long loggedNotMet = MemberSet.EMPTY;
     private boolean isAdviceLogged;
-    private boolean isSeated;
+    private boolean isActiveLogged;
     private long reportedBallot = Ballot.NONE;
     private boolean isLeading;
     private boolean isAbsenceLogged;
@@ -71,7 +69,6 @@ final class NodeLog
     private long ledNs;
 
     /**
-     * Logs nothing yet.
      *
      * @param reasonToWait why the member waits for others before it participates; null if it need not wait.
      * @param advice       for operators whose members cannot find each other.
@@ -114,11 +111,6 @@ final class NodeLog
             "Use --keys to prevent this; see SECURITY.md"));
     }
 
-    void onKeyFile(final String event)
-    {
-        write(Level.INFO, event);
-    }
-
     /** The latest leader changes, newest first. For any thread. */
     List<LeaderChange> leaderChanges()
     {
@@ -133,34 +125,34 @@ final class NodeLog
             .limit(MAX_CHANGES).toList();
     }
 
-    /** Any thread may call this. */
+    /** Logs that a shutdown has begun. For any thread. */
     void onStopping()
     {
         write(Level.INFO, "stopping" +
             (isOwn(metrics.get(Metric.LEADER_BALLOT)) ? ": transferring leadership first" : ""));
     }
 
-    void look(final long nowNs)
+    void check(final long nowNs)
     {
         if (duty.takesPart())
         {
-            if (!isSeated)
+            if (!isActiveLogged)
             {
-                isSeated = true;
+                isActiveLogged = true;
                 final long slots = duty.slotsAtStart();
                 write(Level.INFO, "is active; its journal holds " +
                     (slots == 0 ? "no entries yet" : "slots up to " + slots));
             }
-            lookAtLeader(nowNs);
+            checkLeader(nowNs);
         }
         else
         {
-            lookAtMembers(duty.membersNotMet(), nowNs);
+            checkMembers(duty.membersNotMet(), nowNs);
         }
-        lookAtJournal();
+        checkJournal();
         for (final RefusalCount refusal : refusals)
         {
-            refusal.look(nowNs);
+            refusal.check(nowNs);
         }
         for (String error = errors.next(); error != null; error = errors.next())
         {
@@ -173,10 +165,10 @@ final class NodeLog
         {
             write(Level.INFO, "audit: " + line);
         }
-        lookAtAlarms();
+        checkAlarms();
     }
 
-    private void lookAtAlarms()
+    private void checkAlarms()
     {
         final Set<AlarmKind> raised = EnumSet.noneOf(AlarmKind.class);
         for (final Alarm alarm : metrics.alarms().now())
@@ -193,11 +185,11 @@ final class NodeLog
         loggedAlarms = raised;
     }
 
-    private void lookAtMembers(final long notMet, final long nowNs)
+    private void checkMembers(final long notMet, final long nowNs)
     {
         ledNs = nowNs;
         if (reasonToWait != null && notMet != MemberSet.EMPTY && notMet != loggedNotMet &&
-            nowNs - startNs >= PATIENCE_NS)
+            nowNs - startNs >= GRACE_NS)
         {
             loggedNotMet = notMet;
             write(Level.INFO, "waiting for members " + MemberSet.toString(notMet) + ": " + reasonToWait);
@@ -209,7 +201,7 @@ final class NodeLog
         }
     }
 
-    private void lookAtLeader(final long nowNs)
+    private void checkLeader(final long nowNs)
     {
         if (isLeading && metrics.get(Metric.ROLE) != Role.LEADER.ordinal())
         {
@@ -231,7 +223,7 @@ final class NodeLog
                     " leads, ballot " + Ballot.toString(ballot) + (cause.isEmpty() ? "" : ": " + cause));
             }
         }
-        else if (!isAbsenceLogged && nowNs - ledNs >= PATIENCE_NS)
+        else if (!isAbsenceLogged && nowNs - ledNs >= GRACE_NS)
         {
             isAbsenceLogged = true;
             final String what = reportedBallot == Ballot.NONE ?
@@ -241,7 +233,7 @@ final class NodeLog
         }
     }
 
-    private void lookAtJournal()
+    private void checkJournal()
     {
         final boolean isFull = metrics.get(Metric.JOURNAL_FULL) != 0;
         if (isFull && !isJournalFull)
@@ -295,10 +287,7 @@ final class NodeLog
         System.getLogger(LOGGER).log(level, "member " + memberId + ": " + text, thrown);
     }
 
-    /**
-     * Logs rejections of one kind: the first immediately, then at most once a minute, because rejected clients keep
-     * retrying.
-     */
+    /** Logs rejections of one kind: the first at once, then once a minute, because rejected clients keep retrying. */
     private final class RefusalCount
     {
         private static final long INTERVAL_NS = 60_000_000_000L;
@@ -316,7 +305,7 @@ final class NodeLog
             this.why = why;
         }
 
-        void look(final long nowNs)
+        void check(final long nowNs)
         {
             final long count = metrics.get(metric);
             if (count != loggedCount && (loggedCount == 0 || nowNs - reportedNs >= INTERVAL_NS))

@@ -33,7 +33,7 @@ final class NodeObserver implements AutoCloseable
     private final String listenerThreadName;
     private final Thread thread;
     private final List<LeaderWatch> leaderWatches = new CopyOnWriteArrayList<>();
-    private final List<Runnable> looks = new CopyOnWriteArrayList<>();
+    private final List<Runnable> checks = new CopyOnWriteArrayList<>();
     private volatile boolean isClosed;
 
     /** Does not start the thread yet. {@code fault} supplies the fault that has stopped the node, or null. */
@@ -67,16 +67,10 @@ final class NodeObserver implements AutoCloseable
         leaderWatches.add(new LeaderWatch(listener, new CallQueue(listenerThreadName, errors)));
     }
 
-    /** How long the replica thread has been stalled. */
-    long stalledNs()
-    {
-        return stalls.stalledNs();
-    }
-
     /** Runs an action on this thread fifty times a second, until the node stops. The action must not block. */
-    void onLook(final Runnable look)
+    void onLook(final Runnable check)
     {
-        looks.add(look);
+        checks.add(check);
     }
 
     /** Call this when the node's threads have stopped. Reports the last changes, and waits briefly for the logger. */
@@ -96,7 +90,7 @@ final class NodeObserver implements AutoCloseable
             isLast = isClosed || fault.get() != null;
             try
             {
-                look(isLast);
+                check(isLast);
             }
             catch (final Throwable ex)
             {
@@ -125,25 +119,25 @@ final class NodeObserver implements AutoCloseable
         }
     }
 
-    private void look(final boolean hasEnded)
+    private void check(final boolean hasEnded)
     {
         // The metrics keep the last leader after the node has ended.
         final long leaderBallot = hasEnded ? Ballot.NONE : metrics.get(Metric.LEADER_BALLOT);
         for (final LeaderWatch watch : leaderWatches)
         {
-            watch.look(leaderBallot);
+            watch.check(leaderBallot);
         }
         if (!hasEnded)
         {
-            looks.forEach(Runnable::run);
+            checks.forEach(Runnable::run);
         }
         final long nowNs = System.nanoTime();
         if (!hasEnded)
         {
-            stalls.look(nowNs);
-            links.look(nowNs);
+            stalls.check(nowNs);
+            links.check(nowNs);
         }
-        log.look(nowNs);
+        log.check(nowNs);
     }
 
     private static final class LeaderWatch
@@ -158,7 +152,7 @@ final class NodeObserver implements AutoCloseable
             this.calls = calls;
         }
 
-        void look(final long ballot)
+        void check(final long ballot)
         {
             if (ballot != reportedBallot)
             {

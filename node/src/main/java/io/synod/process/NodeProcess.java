@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +24,8 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.SystemEpochClock;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.errors.DistinctErrorLog;
 
 import io.synod.ReplicatedStateMachine;
@@ -68,10 +67,7 @@ import io.synod.transport.keys.KeyFile;
  */
 public final class NodeProcess implements AutoCloseable
 {
-    /**
-     * Interval between two readings of the wall clock. In between, only the monotonic clock is read. So a corrected
-     * wall clock is used within a second.
-     */
+    /** The wall clock is read at this interval; in between, time advances by the monotonic clock. */
     private static final long WALL_CLOCK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int WALL_CLOCK_TRIES = 10;
     private static final long WALL_CLOCK_ERROR_NS = 1_000;
@@ -90,7 +86,7 @@ public final class NodeProcess implements AutoCloseable
     private final NodeStreams streams;
     private final Member member;
     /** Null without the option {@code namedLogs}. */
-    private final ReplicaManager host;
+    private final ReplicaManager manager;
     private final MemberDuty duty;
     /** The replica's thread. */
     private final Sleeper replica;
@@ -100,6 +96,7 @@ public final class NodeProcess implements AutoCloseable
     private final DistinctErrorLog errorLog;
     private final FaultRegister faults;
     private final NodeObserver observer;
+    private final StallWatch stalls;
     private NodeLog log;
     /** In closing order. The syncer is last, so that everything the others wrote is synced to disk. */
     private final List<AgentRunner> runners = new ArrayList<>();
@@ -128,36 +125,36 @@ public final class NodeProcess implements AutoCloseable
         final int memberId = config.member().memberId();
         faults = new FaultRegister(
             errorLog::record, member.metrics().counter(Metric.ERRORS), "synod-fault-" + memberId);
-        final NanoClock clock = SystemNanoClock.INSTANCE;
         mailbox = machine == null ? null : new ApplierMailbox(errorLog::record, replica);
         if (machine != null && machine.limit() != null)
         {
-            machine.limit().onStart(memberId, HeapCheck.heapBeside(config.member().replica().limits()));
+            machine.limit().onStart(memberId, HeapCheck.freeHeap(config.member().replica().limits()));
             mailbox.limit().use(machine.limit());
         }
         journal.syncer().onNeeded(member.syncer()::wake);
         duty = member.newDuty(mailbox);
         final EpochNanoClock wallClock =
             new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS);
-        host = config.hasNamedLogs() ? newHost() : null;
-        final DutyCycle cycle = new DutyCycle(driver,
-            new ReplicaDuty(streams, duty, host == null ? null : host.router()), clock, wallClock,
-            "synod-replica-" + memberId);
-        observer = newObserver(new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime()));
+        manager = config.hasNamedLogs() ? newReplicaManager() : null;
+        final DutyCycle cycle = new DutyCycle(
+            driver, streams, duty, manager == null ? null : manager.router(), wallClock, "synod-replica-" + memberId);
+        stalls = new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime());
+        observer = newObserver();
         if (driver.keyFile() != null)
         {
-            final KeyFileReport keyFile = new KeyFileReport(driver::keyFile, member.metrics(), log::onKeyFile);
+            final KeyFileReport keyFile =
+                new KeyFileReport(driver::keyFile, member.metrics(), event -> log.write(Level.INFO, event));
             keyFile.run();
             observer.onLook(keyFile);
         }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));
-        addRunners(machine, cycle, clock);
+        addRunners(machine, cycle);
     }
 
-    private ReplicaManager newHost()
+    private ReplicaManager newReplicaManager()
     {
-        final HeapBudget heap = new HeapBudget(HeapCheck.heapBeside(config.member().replica().limits()));
+        final HeapBudget heap = new HeapBudget(HeapCheck.freeHeap(config.member().replica().limits()));
         if (mailbox != null)
         {
             mailbox.limit().share(heap);
@@ -167,37 +164,37 @@ public final class NodeProcess implements AutoCloseable
             faults::onError, member.isUpgraded()), member.metrics(), replica);
     }
 
-    private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle, final NanoClock clock)
+    private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle)
     {
         if (machine != null)
         {
             final IdleStrategy idle = config.idleStrategies().get();
-            addRunner(member.newApplier(machine, mailbox, config.divergences(), clock),
+            addRunner(member.newApplier(member.newReader(), machine, mailbox, config.divergences()),
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));
         }
-        addRunner(cycle, replicasIdleStrategy(cycle));
-        if (host != null)
+        addRunner(cycle, replicaIdleStrategy(cycle));
+        if (manager != null)
         {
-            host.threads().agents().forEach(shared ->
-                addRunner(shared.agent(), WokenIdleStrategy.of(config.idleStrategies().get(), shared.sleeper())));
+            manager.threads().agents().forEach(shared -> addRunner(shared.agent(), idleUntilWoken(shared.sleeper())));
         }
-        addRunner(member.newFeeder(machine != null, clock, replica::wake),
-            WokenIdleStrategy.of(config.idleStrategies().get(), member.feeder()));
+        addRunner(member.newFeeder(replica::wake), idleUntilWoken(member.feeder()));
         if (config.member().journal().durability() == Durability.FLUSHED)
         {
-            addRunner(member.newSyncer(clock, replica::wake),
-                WokenIdleStrategy.of(config.idleStrategies().get(), member.syncer()));
+            addRunner(member.newSyncer(replica::wake), idleUntilWoken(member.syncer()));
         }
         else
         {
-            addRunner(member.newSyncer(clock, () ->
-            {
-                // No thread waits for the fsync.
-            }), new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
+            // No thread waits for the fsync.
+            addRunner(member.newSyncer(() -> {}), new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
         }
     }
 
-    private IdleStrategy replicasIdleStrategy(final DutyCycle cycle)
+    private IdleStrategy idleUntilWoken(final Sleeper sleeper)
+    {
+        return WokenIdleStrategy.of(config.idleStrategies().get(), sleeper);
+    }
+
+    private IdleStrategy replicaIdleStrategy(final DutyCycle cycle)
     {
         final IdleStrategy idle = config.idleStrategies().get();
         final long heartbeatNs = config.member().replica().timing().heartbeatIntervalNs();
@@ -207,7 +204,7 @@ public final class NodeProcess implements AutoCloseable
             idle;
     }
 
-    private NodeObserver newObserver(final StallWatch stalls)
+    private NodeObserver newObserver()
     {
         final int memberId = config.member().memberId();
         final ErrorHandler errors = new ClientErrorLimit(errorLog::record);
@@ -316,11 +313,10 @@ public final class NodeProcess implements AutoCloseable
         {
             threads.add(AgentRunner.startOnThread(runners.get(i)));
         }
-        if (host != null)
+        if (manager != null)
         {
-            host.threads().appliers().start(
-                sleeper -> WokenIdleStrategy.of(config.idleStrategies().get(), sleeper), () -> faults.fault() != null);
-            observer.onLook(host.threads()::look);
+            manager.threads().appliers().start(this::idleUntilWoken, () -> faults.fault() != null);
+            observer.onLook(manager.threads()::check);
         }
         observer.start();
     }
@@ -333,16 +329,16 @@ public final class NodeProcess implements AutoCloseable
     /** The named logs, which the caller must start; null without the option {@code namedLogs}. */
     public ReplicaManager replicaManager()
     {
-        return host;
+        return manager;
     }
 
     /** Applies reloaded options to all logs. May wait for the disk. */
     public void use(final LiveOptions options)
     {
         member.use(options);
-        if (host != null)
+        if (manager != null)
         {
-            host.use(options);
+            manager.use(options);
         }
     }
 
@@ -357,7 +353,8 @@ public final class NodeProcess implements AutoCloseable
      */
     public boolean isInside()
     {
-        return threads.contains(Thread.currentThread()) || member.isHandling() || host != null && host.isHandling();
+        return threads.contains(Thread.currentThread()) || member.isHandling() ||
+            manager != null && manager.isHandling();
     }
 
     /** The fault that has stopped the node; null while it runs, and after {@link #close}. */
@@ -381,7 +378,7 @@ public final class NodeProcess implements AutoCloseable
     /** Starts to summarize the named logs. {@code catalog} returns the view at a given time, on the observer thread. */
     public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
     {
-        survey = new LogSurvey(host, catalog, log::write);
+        survey = new LogSurvey(manager, catalog, log::write);
         observer.onLook(survey);
     }
 
@@ -392,16 +389,12 @@ public final class NodeProcess implements AutoCloseable
     }
 
     /** Runs an action on a daemon thread fifty times a second. The action must not block. */
-    public void onLook(final Runnable look)
+    public void onLook(final Runnable check)
     {
-        observer.onLook(look);
+        observer.onLook(check);
     }
 
-    /**
-     * Waits until the member participates. Returns false after the timeout, or if a fault has stopped the node.
-     *
-     * @throws InterruptedException if this thread is interrupted.
-     */
+    /** Waits until the member participates. Returns false after the timeout, or if a fault has stopped the node. */
     public boolean awaitTakingPart(final long timeout, final TimeUnit unit) throws InterruptedException
     {
         return duty.takingPart().await(timeout, unit) && fault() == null;
@@ -434,7 +427,7 @@ public final class NodeProcess implements AutoCloseable
     /** How long the replica thread has been stalled; normally about 0. */
     public long stalledNs()
     {
-        return observer.stalledNs();
+        return stalls.stalledNs();
     }
 
     /** The journal's last slot when the member began to participate; 0 if it was empty or has not been read yet. */
@@ -479,16 +472,18 @@ public final class NodeProcess implements AutoCloseable
         }
     }
 
-    /** Files must stay mapped while any of this node's threads is alive, or the JVM would crash. */
+    /** Closes the files once all of this node's threads have ended. Unmapping them earlier would crash the JVM. */
     private void closeFiles()
     {
-        if (host != null)
+        if (manager != null)
         {
-            host.threads().appliers().close();
+            manager.threads().appliers().close();
         }
         for (final Thread thread : threads)
         {
-            if (!awaitEnd(thread))
+            // AgentRunner does not wait for a thread whose agent has already stopped, as after a fault.
+            Daemon.join(thread, AgentRunner.RETRY_CLOSE_TIMEOUT_MS);
+            if (thread.isAlive())
             {
                 throw new SynodException(Reason.TIMED_OUT, thread.getName() + " did not stop: the files of member " +
                     config.member().memberId() + " stay open");
@@ -496,20 +491,13 @@ public final class NodeProcess implements AutoCloseable
         }
         try
         {
-            Closing.closeAll(host == null ? null : host::close, member, streams, driver, journal);
+            Closing.closeAll(manager == null ? null : manager::close, member, streams, driver, journal);
         }
         catch (final Throwable ex)
         {
             closingFault = ex;
             throw ex;
         }
-    }
-
-    /** AgentRunner does not wait for a thread whose agent has already stopped, as after a fault. */
-    private static boolean awaitEnd(final Thread thread)
-    {
-        Daemon.join(thread, AgentRunner.RETRY_CLOSE_TIMEOUT_MS);
-        return !thread.isAlive();
     }
 
     /** The fault to log as the reason for stopping; null after a clean shutdown. */
@@ -528,7 +516,7 @@ public final class NodeProcess implements AutoCloseable
         {
             final long deadlineNs = System.nanoTime() + 2 * config.member().replica().timing().handOverTimeoutNs();
             final List<CountDownLatch> leaving = new ArrayList<>(List.of(duty.startLeaving()));
-            leaving.addAll(host == null ? List.of() : host.startLeaving());
+            leaving.addAll(manager == null ? List.of() : manager.startLeaving());
             for (final CountDownLatch left : leaving)
             {
                 if (!left.await(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))

@@ -43,7 +43,7 @@ final class StallWatch
     }
 
     /** Call this often, on a thread that never blocks on the disk. */
-    void look(final long nowNs)
+    void check(final long nowNs)
     {
         final long stepsNow = cycle.steps();
         if (stepsNow != steps)
@@ -90,8 +90,8 @@ final class StallWatch
     }
 
     /**
-     * Whether Linux reports that a thread is blocked on a device. That is not so for other stalls, such as a slow state
-     * machine. Without that information, the disk is assumed to be the cause.
+     * Whether Linux reports that a thread is blocked on a device. It is not in other stalls, such as a slow state
+     * machine. On other systems, the disk is assumed to be the cause.
      */
     private static boolean isWaitingForDisk(final Path thread)
     {

@@ -31,26 +31,13 @@ public final class StateMaintenance implements Runnable
     @Override
     public void run()
     {
-        final String alarm = limit.alarm();
-        if (alarm == null)
-        {
-            alarms.clear(AlarmKind.STATE_FULL);
-        }
-        else
-        {
-            alarms.raise(AlarmKind.STATE_FULL, alarm);
-        }
+        alarms.set(AlarmKind.STATE_FULL, limit.alarm());
         final byte[] command = last.isDone() ? limit.ownCommand() : null;
         if (command != null)
         {
-            last = CompletableFuture.runAsync(() -> submit(command), StateMaintenance::startThread);
+            // Uses a new thread, because a submission can block without a leader, and the caller must not.
+            last = CompletableFuture.runAsync(() -> submit(command), task -> Daemon.start("synod-state-upkeep", task));
         }
-    }
-
-    /** Uses a new thread, because a submission can block without a leader, and the caller must not. */
-    private static void startThread(final Runnable submission)
-    {
-        Daemon.start("synod-state-upkeep", submission);
     }
 
     private void submit(final byte[] command)

@@ -21,7 +21,7 @@ final class WokenIdleStrategy implements IdleStrategy
     /** Bounds the sleep, because some kinds of work do not wake the thread. */
     static final long MAX_SLEEP_NS = 8_000_000L;
 
-    /** The bound once the thread has had no work for a while. */
+    /** The longest sleep once the thread has had no work for a while. */
     private static final long REST_NS = 100_000_000L;
 
     private final IdleStrategy awake;

@@ -58,16 +58,10 @@ public final class BackupSender implements AutoCloseable
     private long dueNs;
     private int refusal;
     /** The last request that was served or rejected, so that a late retry of it is ignored. */
-    private Request done;
-    private long whole;
+    private Request lastServed;
+    private long completed;
 
-    /**
-     * Creates an idle sender.
-     *
-     * @param hasMachine whether this member hosts a state machine, so that snapshots must include its state.
-     * @param wallClockMs     milliseconds since 1970.
-     * @param maxPartLength   the maximum number of bytes in one message.
-     */
+    /** With {@code hasMachine}, snapshots must include its state. {@code maxPartLength} limits each message. */
     public BackupSender(
         final Parts parts,
         final boolean hasMachine,
@@ -95,7 +89,7 @@ public final class BackupSender implements AutoCloseable
     {
         if (backupId == RequestInbox.BACKUP_CONFIRMATION)
         {
-            whole++;
+            completed++;
             outbox.sendBackupPart(backupId, 0, Refusals.NONE, piece, 0, 0);
         }
         else if (request != null && request.connectionId != connectionId)
@@ -103,7 +97,7 @@ public final class BackupSender implements AutoCloseable
             // If the rejection is back-pressured, the client asks again.
             outbox.sendBackupPart(backupId, 0, Refusals.BACKUP_LIMIT, piece, 0, 0);
         }
-        else if (!isSame(request, connectionId, backupId) && !isSame(done, connectionId, backupId))
+        else if (!isSame(request, connectionId, backupId) && !isSame(lastServed, connectionId, backupId))
         {
             end();
             request = new Request(connectionId, outbox, backupId, leastSlot, bytesPerSecond);
@@ -115,7 +109,7 @@ public final class BackupSender implements AutoCloseable
         return known != null && known.connectionId == connectionId && known.backupId == backupId;
     }
 
-    /** Ends the backup of a client. Nothing is sent to it when this has returned. */
+    /** Ends the backup of a client. Nothing is sent to it after this call. */
     public void forget(final long connectionId)
     {
         if (request != null && request.connectionId == connectionId)
@@ -182,7 +176,7 @@ public final class BackupSender implements AutoCloseable
             if (source.isComplete())
             {
                 // Finish now: a client that has everything disconnects before the rate would allow another part.
-                whole += request.backupId > RequestInbox.PROVISIONAL_BACKUPS ? 0 : 1;
+                completed += request.backupId > RequestInbox.PROVISIONAL_BACKUPS ? 0 : 1;
                 end();
                 return sent;
             }
@@ -191,14 +185,14 @@ public final class BackupSender implements AutoCloseable
     }
 
     /** The number of backups that were sent completely or, if provisional, confirmed. */
-    public long whole()
+    public long completed()
     {
-        return whole;
+        return completed;
     }
 
     private BackupSource begin(final long decidedThrough) throws IOException
     {
-        // The replica thread may be truncating right now, so hold the log first, and then read its start again.
+        // The replica thread may be truncating right now, so pin the log first, and then read its start again.
         parts.mailbox.backupSlot = parts.log.firstSlotKept();
         final long firstSlot = parts.log.firstSlotKept();
         final SnapshotReader snapshot =
@@ -220,7 +214,7 @@ public final class BackupSender implements AutoCloseable
         source = null;
         if (request != null)
         {
-            done = request;
+            lastServed = request;
         }
         request = null;
         refusal = Refusals.NONE;

@@ -31,34 +31,23 @@ final class BackupSnapshot
         for (int i = known.size() - 1; i >= 0; i--)
         {
             final long slot = known.get(i).head().slot();
-            final SnapshotReader reader =
-                slot >= firstSlot - 1 && slot <= lastSlot ? open(store, known.get(i), isMachineNeeded, reports) : null;
-            if (reader != null)
+            if (slot < firstSlot - 1 || slot > lastSlot)
             {
-                return reader;
+                continue;
             }
-        }
-        return null;
-    }
-
-    private static SnapshotReader open(
-        final SnapshotStore store,
-        final SnapshotInfo info,
-        final boolean isMachineNeeded,
-        final Consumer<Throwable> reports)
-    {
-        try
-        {
-            final SnapshotReader reader = store.open(info);
-            if (!isMachineNeeded || reader.sectionLength(SnapshotSections.MACHINE) > 0)
+            try
             {
-                return reader;
+                final SnapshotReader reader = store.open(known.get(i));
+                if (!isMachineNeeded || reader.sectionLength(SnapshotSections.MACHINE) > 0)
+                {
+                    return reader;
+                }
+                reader.close();
             }
-            reader.close();
-        }
-        catch (final IOException damaged)
-        {
-            reports.accept(damaged);
+            catch (final IOException damaged)
+            {
+                reports.accept(damaged);
+            }
         }
         return null;
     }

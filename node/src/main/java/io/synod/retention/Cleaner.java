@@ -6,7 +6,7 @@ import io.synod.replica.Replica;
 
 /**
  * Enforces the retention in a log that grows too slowly for its regular snapshots. It deletes expired commands, files
- * beyond the cap, and files that new options have made unnecessary.
+ * beyond the size cap, and files that new options have made unnecessary.
  * <p>
  * Expired commands are first hidden from readers. Their file is closed if it is still being appended to, and is deleted
  * once all its commands have expired. In between, the replica may sleep for {@link #restNs}.
@@ -16,7 +16,7 @@ final class Cleaner extends RetentionPart
     /** The delay after the oldest command expires, and the minimum interval, so that deletions are batched. */
     static final long DELAY_NS = 5_000_000_000L;
 
-    private static final long LOOK_NS = 100_000_000L;
+    private static final long CHECK_INTERVAL_NS = 100_000_000L;
     private static final long LONG_AGO_NS = Long.MIN_VALUE / 2;
 
     private final Truncation truncation;
@@ -24,15 +24,15 @@ final class Cleaner extends RetentionPart
     private final Expiry expiry;
     private long ageNs = RetentionConfig.ALL;
 
-    /** The slot up to which new options still have to be applied. */
+    /** After the options have changed, the slot up to which they still have to be applied. */
     private long reviewSlot = Slot.NONE;
 
     /** The slot that a snapshot must cover before the next deletion. */
     private long wantedSlot = Slot.NONE;
     private boolean isErasing;
     private long erasedPosition;
-    private long lookedState;
-    private long lookedNs = LONG_AGO_NS;
+    private long checkedState;
+    private long checkedNs = LONG_AGO_NS;
     private long expiredNs = LONG_AGO_NS;
     private long erasedNs = LONG_AGO_NS;
     private long nowNs;
@@ -51,7 +51,7 @@ final class Cleaner extends RetentionPart
         ageNs = newAgeNs;
         reviewSlot = isReviewDue ? replica.decidedThrough() : reviewSlot;
         wantedSlot = Slot.NONE;
-        lookedState = -1;
+        checkedState = -1;
         expiredNs = LONG_AGO_NS;
     }
 
@@ -69,12 +69,12 @@ final class Cleaner extends RetentionPart
     int work(final long newNowNs)
     {
         nowNs = newNowNs;
-        if (nowNs - lookedNs < LOOK_NS || !isActive() || snapshots.isAtWork())
+        if (nowNs - checkedNs < CHECK_INTERVAL_NS || !isActive() || snapshots.isAtWork())
         {
             return 0;
         }
-        lookedNs = nowNs;
-        lookedState = state();
+        checkedNs = nowNs;
+        checkedState = state();
         if (wantedSlot == Slot.NONE)
         {
             wantedSlot = findWanted();
@@ -163,7 +163,7 @@ final class Cleaner extends RetentionPart
             log.truncate(truncation.unneededThrough(Math.min(covered, expiry.emptyThrough())), Long.MAX_VALUE);
         }
         // More deletions may be possible now.
-        lookedState = -1;
+        checkedState = -1;
         return true;
     }
 
@@ -200,21 +200,22 @@ final class Cleaner extends RetentionPart
         if (wantedSlot != Slot.NONE)
         {
             final boolean needsSnapshot = snapshots.newestSlot() < wantedSlot;
-            return Math.max(LOOK_NS, needsSnapshot ? snapshots.waitNs(nowNs) : 0);
+            return Math.max(CHECK_INTERVAL_NS, needsSnapshot ? snapshots.waitNs(nowNs) : 0);
         }
-        if (lookedState != state())
+        if (checkedState != state())
         {
-            return LOOK_NS;
+            return CHECK_INTERVAL_NS;
         }
-        return Math.max(LOOK_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
+        return Math.max(
+            CHECK_INTERVAL_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
     }
 
-    /** Expired commands that are still being retained need no deadline, because their release wakes the replica. */
+    /** Expired commands that something still retains need no deadline, because their release wakes the replica. */
     private long restUntilExpiryNs()
     {
         final long untilNs = untilExpiryNs();
-        final boolean isHeld =
+        final boolean isRetained =
             untilNs == 0 && truncation.unneededThrough(expiry.expiredThrough(ageNs)) <= expiry.emptyThrough();
-        return isHeld ? Replica.UNTIL_WOKEN : untilNs;
+        return isRetained ? Replica.UNTIL_WOKEN : untilNs;
     }
 }

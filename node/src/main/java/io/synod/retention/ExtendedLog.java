@@ -14,8 +14,8 @@ import io.synod.protocol.EntryKind;
 import io.synod.snapshot.SnapshotHead;
 
 /**
- * A log, followed by a session that appends further commands and is closed. These entries have the time of the last
- * real one, so no timer expires among them. The slots must be read in order.
+ * A log with synthetic entries after its end: a session opens, appends the given commands, and closes. These entries
+ * have the time of the last real entry, so no timer expires among them. The slots must be read in order.
  * <p>
  * The table of sessions may be full, so the first added entry closes the session that was last seen. No client of the
  * old cluster can use it anyway.
@@ -48,12 +48,12 @@ final class ExtendedLog implements BackupSource.Log
         }
     }
 
-    private void continueAfter(final long itsBallot, final long next, final long itsTimeNs, final int itsEpoch)
+    private void continueAfter(final long lastBallot, final long next, final long lastTimeNs, final int lastEpoch)
     {
-        ballot = Math.max(ballot, itsBallot);
+        ballot = Math.max(ballot, lastBallot);
         nextSequence = Math.max(nextSequence, next);
-        timeNs = Math.max(timeNs, itsTimeNs);
-        epoch = Math.max(epoch, itsEpoch);
+        timeNs = Math.max(timeNs, lastTimeNs);
+        epoch = Math.max(epoch, lastEpoch);
     }
 
     long lastSlot()

@@ -21,7 +21,7 @@ final class FullDisk extends RetentionPart
 
     private final Truncation truncation;
     private final SnapshotTaker taker;
-    private long lookedNs = Long.MIN_VALUE / 2;
+    private long checkedNs = Long.MIN_VALUE / 2;
     private long triedNs = Long.MIN_VALUE / 2;
     private volatile boolean isChecking;
     private volatile SnapshotInfo checked;
@@ -35,21 +35,21 @@ final class FullDisk extends RetentionPart
 
     int work(final long nowNs)
     {
-        if (!log.isOutOfRoom() || isChecking || nowNs - lookedNs < INTERVAL_NS)
+        if (!log.isOutOfRoom() || isChecking || nowNs - checkedNs < INTERVAL_NS)
         {
             return 0;
         }
-        lookedNs = nowNs;
+        checkedNs = nowNs;
         if (!truncation.isPossible(replica.decidedThrough()))
         {
             // A snapshot would not help.
             return 0;
         }
         final List<SnapshotInfo> snapshots = store.list();
-        return snapshots.isEmpty() ? takeAnother(Slot.NONE, nowNs) : truncateBehind(snapshots.get(0), nowNs);
+        return snapshots.isEmpty() ? takeAnother(Slot.NONE, nowNs) : truncateUpTo(snapshots.get(0), nowNs);
     }
 
-    private int truncateBehind(final SnapshotInfo newest, final long nowNs)
+    private int truncateUpTo(final SnapshotInfo newest, final long nowNs)
     {
         if (!newest.equals(checked))
         {
@@ -60,17 +60,17 @@ final class FullDisk extends RetentionPart
         return truncation.run(newest.head().slot()) ? 1 : takeAnother(newest.head().slot(), nowNs);
     }
 
-    private int takeAnother(final long soundSlot, final long nowNs)
+    private int takeAnother(final long verifiedSlot, final long nowNs)
     {
         if (nowNs - triedNs < RETRY_NS)
         {
             return 0;
         }
         triedNs = nowNs;
-        return taker.startInPlaceOfOlder(soundSlot) ? 1 : 0;
+        return taker.startInPlaceOfOlder(verifiedSlot) ? 1 : 0;
     }
 
-    /** The store unlists a damaged snapshot, so the previous one is used, or a new one is taken. */
+    /** Verifies a snapshot. The store unlists a damaged one, so the previous one is used, or a new one is taken. */
     private void check(final SnapshotInfo newest)
     {
         try

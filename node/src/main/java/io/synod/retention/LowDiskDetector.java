@@ -4,8 +4,8 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 
 /**
- * Detects a nearly full disk: less is free than the member needs until its next truncation. A log that is never
- * truncated needs a fixed share of the disk, so that operators have time to act.
+ * Detects a nearly full disk: there is less free space than the member needs until its next truncation. A log that is
+ * never truncated needs a fixed share of the disk, so that operators have time to act.
  */
 @Internal
 public final class LowDiskDetector

@@ -24,7 +24,7 @@ final class ReleasedCommands
     private final long[] digests = new long[Ballot.MAX_MEMBER_ID + 1];
     private int epoch;
     private long releasedByAll;
-    private long saidNs = Long.MIN_VALUE / 2;
+    private long sentNs = Long.MIN_VALUE / 2;
 
     ReleasedCommands(final int memberId, final Group group, final TruncatableLog log, final SnapshotEncoder wire)
     {
@@ -38,11 +38,11 @@ final class ReleasedCommands
     void work(final long nowNs)
     {
         final long own = releasedBy[memberId];
-        if (own == 0 || nowNs - saidNs < REPEAT_NS)
+        if (own == 0 || nowNs - sentNs < REPEAT_NS)
         {
             return;
         }
-        saidNs = nowNs;
+        sentNs = nowNs;
         final long peers = group.peersOf(memberId);
         for (int id = MemberSet.first(peers); id != MemberSet.NOBODY; id = MemberSet.next(peers, id))
         {
@@ -58,7 +58,7 @@ final class ReleasedCommands
             return;
         }
         releasedBy[member] = throughSequence;
-        countAll();
+        updateReleasedByAll();
     }
 
     /** Whether {@link #work} has a message to resend. */
@@ -67,7 +67,7 @@ final class ReleasedCommands
         return releasedBy[memberId] != 0;
     }
 
-    private void countAll()
+    private void updateReleasedByAll()
     {
         final long members = group.membership().members();
         long least = Long.MAX_VALUE;
@@ -100,7 +100,7 @@ final class ReleasedCommands
             }
             digests[id] = group.digest(id);
         }
-        countAll();
+        updateReleasedByAll();
     }
 
     /** The last slot, at most the given one, up to which all commands are released. */

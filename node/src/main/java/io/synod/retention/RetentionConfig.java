@@ -64,7 +64,7 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
      * Adapts the snapshot interval to one member. Without a state machine, snapshots are small, so they are taken often
      * enough to retain little more than requested. On a small disk, they are taken before the disk fills up.
      *
-     * @param hasMachine whether the member hosts a state machine.
+     * @param hasMachine whether the member runs a state machine.
      * @param segmentLength   the size of each journal file, which is the unit of truncation.
      * @param diskBytes       the size of the disk; {@link #ALL} if it is unknown.
      * @return a configuration with the same or a shorter interval.

@@ -28,7 +28,7 @@ public final class RetentionManager extends RetentionPart
 
     private RetentionConfig config;
     private final SnapshotTaker taker;
-    private final SnapshotRequest order;
+    private final SnapshotRequest requests;
     private final SnapshotFetch fetch;
     private final ReleasedCommands released;
     private final Truncation truncation;
@@ -39,10 +39,10 @@ public final class RetentionManager extends RetentionPart
     private TruncationBlocker blocker = TruncationBlocker.NOTHING;
     private long blockerCheckedNs = Long.MIN_VALUE / 2;
     private long retainedPosition;
-    private long lookedPosition;
-    private List<SnapshotInfo> lookedSnapshots = List.of();
+    private long checkedPosition;
+    private List<SnapshotInfo> checkedSnapshots = List.of();
 
-    /** The dependencies of a manager. {@code machine} is null if the member hosts no state machine. */
+    /** The dependencies of a manager. {@code machine} is null if the member has no state machine. */
     public record Parts(
         Replica replica,
         TruncatableLog log,
@@ -55,17 +55,17 @@ public final class RetentionManager extends RetentionPart
     {
     }
 
-    /** After {@code patienceNs} without progress, another peer is asked for a snapshot. */
-    public RetentionManager(final RetentionConfig config, final Parts parts, final long patienceNs)
+    /** After {@code timeoutNs} without progress, another peer is asked for a snapshot. */
+    public RetentionManager(final RetentionConfig config, final Parts parts, final long timeoutNs)
     {
         super(parts);
         this.config = config;
         released = new ReleasedCommands(
             replica.memberId(), replica.view().group(), log, parts.wire());
-        fetch = new SnapshotFetch(parts, released, this::onWanted, patienceNs);
+        fetch = new SnapshotFetch(parts, released, this::onWanted, timeoutNs);
         fetch.allowReplacingLog(config.isLimited() || machine != null);
         taker = new SnapshotTaker(parts, fetch, config.snapshotInterval());
-        order = new SnapshotRequest(taker, store);
+        requests = new SnapshotRequest(taker, store);
         truncation = new Truncation(config, parts, released);
         fullDisk = new FullDisk(parts, truncation, taker);
         cover = new TruncationSnapshot(parts, taker);
@@ -74,22 +74,22 @@ public final class RetentionManager extends RetentionPart
     }
 
     /** Shares a throttle with the node's other logs, for the snapshots that are taken only to delete records. */
-    public void share(final SnapshotThrottle turns)
+    public void share(final SnapshotThrottle throttle)
     {
-        cover.share(turns);
+        cover.share(throttle);
     }
 
     /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
     public void retain(final RetentionConfig newConfig, final long maxBytes)
     {
-        // A state machine keeps the safety of two snapshots unless an operator has changed the limits.
+        // A log with a state machine is truncated without waiting for two snapshots only if its limits have changed.
         final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
         config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
         truncation.retain(config, maxBytes);
         fetch.allowReplacingLog(isLimited() || machine != null);
         taker.interval(config.snapshotInterval());
         cleaner.retain(config.ageNs(), config.isLimited() && (isChanged || machine == null));
-        lookedSnapshots = List.of();
+        checkedSnapshots = List.of();
         blockerCheckedNs -= BLOCKER_INTERVAL_NS;
     }
 
@@ -101,10 +101,10 @@ public final class RetentionManager extends RetentionPart
     public int work(final long nowNs)
     {
         released.work(nowNs);
-        leaveRoom();
+        reserveSpace();
         final boolean isTruncating = isTruncating();
         final int workCount = fetch.work(nowNs) + taker.work(isTruncating);
-        order.work();
+        requests.work();
         return workCount + findBlocker(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
             cleaner.work(nowNs);
     }
@@ -117,7 +117,7 @@ public final class RetentionManager extends RetentionPart
         {
             return 0;
         }
-        // Once a second: check a full disk, repeat the released sequence, and update the hold.
+        // Once a second: check a full disk, repeat the released sequence, and update the blocker.
         final boolean isBlockerStale = retainedPosition != log.tailPosition();
         final long restNs =
             log.isOutOfRoom() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
@@ -128,7 +128,7 @@ public final class RetentionManager extends RetentionPart
      * Keeps new journal files from using the space that the next snapshot needs. On a full disk that is mostly the
      * space of an older snapshot, which is free while the new one is written.
      */
-    private void leaveRoom()
+    private void reserveSpace()
     {
         final long needed = store.lackingReserve() +
             (log.isOutOfRoom() && taker.isAtWork() ? store.expectedLength() : 0);
@@ -154,7 +154,7 @@ public final class RetentionManager extends RetentionPart
      */
     public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
-        return order.take(connectionId, nonce);
+        return requests.take(connectionId, nonce);
     }
 
     /** Why the log is not being truncated; {@link TruncationBlocker#NOTHING} if nothing prevents it. */
@@ -217,17 +217,17 @@ public final class RetentionManager extends RetentionPart
         }
     }
 
-    /** Checks after each snapshot, and otherwise only after some growth, because only whole files can be deleted. */
+    /** Tries to truncate after each snapshot, and otherwise only after some growth: only whole files are deleted. */
     private int truncate()
     {
         final long tail = log.tailPosition();
         final List<SnapshotInfo> snapshots = store.list();
-        if (snapshots == lookedSnapshots && tail - lookedPosition < config.snapshotInterval() / 16)
+        if (snapshots == checkedSnapshots && tail - checkedPosition < config.snapshotInterval() / 16)
         {
             return 0;
         }
-        lookedPosition = tail;
-        lookedSnapshots = snapshots;
+        checkedPosition = tail;
+        checkedSnapshots = snapshots;
         if (snapshots.size() < SnapshotTaker.SNAPSHOTS_KEPT)
         {
             return 0;

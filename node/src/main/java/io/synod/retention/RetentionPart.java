@@ -12,7 +12,7 @@ abstract class RetentionPart
 {
     final Replica replica;
     final TruncatableLog log;
-    /** Null if the member hosts no state machine. */
+    /** Null if the member has no state machine. */
     final SnapshotSource machine;
     final SnapshotStore store;
     final SnapshotMailbox mailbox;

@@ -4,7 +4,7 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
-/** The rules for {@code retention.maxBytes}. {@link RetentionConfig#ALL} stands for no cap. */
+/** The rules for {@code retention.maxBytes}. {@link RetentionConfig#ALL} means no cap. */
 @Internal
 public final class SizeCap
 {

@@ -17,8 +17,8 @@ import io.synod.transport.SnapshotPart;
 
 /**
  * Fetches a snapshot when no peer's log reaches back to the slot that this member needs, and forwards peers' requests
- * to the courier. It asks one peer after another. A peer that still has the slot ignores the request, and sends entries
- * instead. It also copies a follower's snapshot for a leader that does not take its own.
+ * to the {@link SnapshotTransfer}. It asks one peer after another. A peer that still has the slot ignores the request,
+ * and sends entries instead. It also copies a follower's snapshot for a leader that does not take its own.
  */
 final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 {
@@ -35,9 +35,9 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private final SnapshotEncoder wire;
     private final ReleasedCommands released;
     private final LongConsumer onWanted;
-    private final long patienceNs;
-    private final PieceRing.Handler pieces = this::send;
-    private long seenPlace = -1;
+    private final long baseTimeoutNs;
+    private final PieceRing.Handler pieces;
+    private long seenNeededSlot = -1;
     private long seenOffset;
     private long movedNs;
 
@@ -62,14 +62,15 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         final RetentionManager.Parts parts,
         final ReleasedCommands released,
         final LongConsumer onWanted,
-        final long patienceNs)
+        final long baseTimeoutNs)
     {
         super(parts);
         view = replica.view();
         wire = parts.wire();
+        pieces = wire::sendSnapshotPiece;
         this.released = released;
         this.onWanted = onWanted;
-        this.patienceNs = patienceNs;
+        this.baseTimeoutNs = baseTimeoutNs;
     }
 
     /** Starts to copy a follower's snapshot, which equals the one that this leader would take at the same slot. */
@@ -113,12 +114,6 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return received != null || !mailbox.toSend.isEmpty() || isCopying() || ahead(neededSlot()) != MemberSet.EMPTY;
     }
 
-    private boolean send(
-        final int to, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
-    {
-        return wire.sendSnapshotPiece(to, part, buffer, index, length);
-    }
-
     /** Installs the received snapshot. A member that is campaigning, or whose journal is full, tries again later. */
     private int install()
     {
@@ -142,10 +137,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     {
         final long needed = neededSlot();
         final SnapshotMailbox.Progress progress = mailbox.progress;
-        if (needed != seenPlace || progress.nextOffset() != seenOffset)
+        if (needed != seenNeededSlot || progress.nextOffset() != seenOffset)
         {
             isFlowing = progress.nextOffset() > seenOffset;
-            seenPlace = needed;
+            seenNeededSlot = needed;
             seenOffset = progress.nextOffset();
             movedNs = nowNs;
             isRepeated = false;
@@ -158,7 +153,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         final long nextWindow = Math.max(progress.nextOffset(), windowStart + WINDOW_LENGTH);
         final boolean isWindowDue = nextWindow < progress.length() && nowNs - askedNs >= WINDOW_NS &&
             nextWindow - progress.nextOffset() <= (windowsInFlight(progress) - 1L) * WINDOW_LENGTH;
-        final long timeoutNs = patienceNs + 2 * view.roundTripNs(peer);
+        final long timeoutNs = baseTimeoutNs + 2 * view.roundTripNs(peer);
         final boolean isLate = isCopyDue || nowNs - movedNs >= timeoutNs && nowNs - askedNs >= timeoutNs;
         if (!isWindowDue && !isLate)
         {
@@ -186,19 +181,14 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return 1;
     }
 
-    /**
-     * More than one window is used only while the peer sends the requested snapshot, and all windows fit in the
-     * mailbox.
-     */
+    /** Uses several windows only while the peer sends the requested snapshot, and all of them fit in the mailbox. */
     private int windowsInFlight(final SnapshotMailbox.Progress progress)
     {
         return isFlowing && progress.digest() == askedDigest ?
             Math.min(windowsFor(peer), mailbox.received.capacity() / WINDOW_LENGTH - 1) : 1;
     }
 
-    /**
-     * Enough windows to fill the round trip. An older release has no measured round trip, and supports only one window.
-     */
+    /** Enough windows to fill the round trip. An older release has no measured round trip, and supports only one. */
     private int windowsFor(final int sender)
     {
         return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);

@@ -30,7 +30,6 @@ final class SnapshotJob implements SnapshotWork
     private volatile SnapshotOutcome outcome = SnapshotOutcome.UNDER_WAY;
 
     /**
-     * Creates a job.
      *
      * @param neededFrom the slot that older snapshots must reach up to, or else they are deleted.
      * @param log        the log's state at a slot.
@@ -120,11 +119,7 @@ final class SnapshotJob implements SnapshotWork
         return store.create(SnapshotSections.head(log, epoch));
     }
 
-    /**
-     * {@link SnapshotOutcome#UNDER_WAY} until the job is done.
-     *
-     * @throws StorageFault if the member must stop.
-     */
+    /** {@link SnapshotOutcome#UNDER_WAY} until done. Throws {@link StorageFault} if the member must stop. */
     SnapshotOutcome outcome()
     {
         final SnapshotOutcome result = outcome;

@@ -74,11 +74,7 @@ public final class SnapshotSections
         }
     }
 
-    /**
-     * Reads the state of the log from a snapshot.
-     *
-     * @throws IOException if the snapshot is damaged.
-     */
+    /** Reads the state of the log from a snapshot. Throws {@link IOException} if the snapshot is damaged. */
     public static LogState readLog(final SnapshotReader reader) throws IOException
     {
         final SnapshotHead head = reader.head();

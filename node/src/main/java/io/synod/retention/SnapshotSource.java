@@ -4,7 +4,7 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 import io.synod.machine.MachineState;
 
-/** The snapshots of a hosted state machine, which lives on another thread. Called on the replica's thread. */
+/** Takes the snapshots of a state machine, which runs on another thread. Called on the replica's thread. */
 @Internal
 public interface SnapshotSource
 {
@@ -26,8 +26,6 @@ public interface SnapshotSource
     /** Called when a snapshot from {@link #poll} has been written. Any thread may call this. */
     void onWritten();
 
-    /**
-     * Makes the machine restore the newest stored snapshot, which is at this slot, because the log before it is gone.
-     */
+    /** Makes the machine restore the newest snapshot, which is at this slot, because the log before it is gone. */
     void restore(long slot);
 }

@@ -20,7 +20,7 @@ import io.synod.transport.client.SnapshotOutcome;
  */
 final class SnapshotTaker extends RetentionPart
 {
-    /** Two are kept because one may be damaged, so the log is retained from the older one. */
+    /** Two snapshots are kept because one may be damaged, so the log is retained from the older one. */
     static final int SNAPSHOTS_KEPT = 2;
 
     private final SnapshotFetch fetch;
@@ -28,7 +28,7 @@ final class SnapshotTaker extends RetentionPart
     private long duePosition;
     private long slot = Slot.NONE;
     /** The slot of a verified snapshot that makes older ones unnecessary; {@link Slot#NONE} if two must be kept. */
-    private long soundSlot = Slot.NONE;
+    private long verifiedSlot = Slot.NONE;
     private LogState logState;
     private MachineState machineState;
     private SnapshotJob job;
@@ -161,14 +161,14 @@ final class SnapshotTaker extends RetentionPart
 
     /**
      * As {@link #start}, for a disk that may have no space for an additional snapshot. Snapshots older than the
-     * verified one at {@code newSoundSlot} are deleted first.
+     * verified one at {@code newVerifiedSlot} are deleted first.
      */
-    boolean startInPlaceOfOlder(final long newSoundSlot)
+    boolean startInPlaceOfOlder(final long newVerifiedSlot)
     {
         final boolean isStarted = start();
         if (isStarted)
         {
-            soundSlot = newSoundSlot;
+            verifiedSlot = newVerifiedSlot;
         }
         return isStarted;
     }
@@ -209,7 +209,7 @@ final class SnapshotTaker extends RetentionPart
             forget();
             return 1;
         }
-        job = new SnapshotJob(store, Math.max(log.firstSlotKept(), soundSlot + 1), logState, machineState,
+        job = new SnapshotJob(store, Math.max(log.firstSlotKept(), verifiedSlot + 1), logState, machineState,
             replica.view().membership().epoch(), reports, onWritten);
         forget();
         writer.execute(job);
@@ -219,7 +219,7 @@ final class SnapshotTaker extends RetentionPart
     private void forget()
     {
         slot = Slot.NONE;
-        soundSlot = Slot.NONE;
+        verifiedSlot = Slot.NONE;
         logState = null;
         machineState = null;
     }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
@@ -119,8 +118,8 @@ public final class Survivor implements AutoCloseable
 
     /**
      * Finds the longest readable log. A damaged entry does not matter if a snapshot covers it; otherwise the log ends
-     * there. Undecided entries from before the current chain are included as long as each continues the previous one,
-     * because no peer is left that could know better.
+     * there. Undecided entries from earlier leaders are included as long as each continues the previous one, because no
+     * peer is left that could know better.
      */
     private void findSlots()
     {
@@ -194,7 +193,7 @@ public final class Survivor implements AutoCloseable
         }
     }
 
-    /** Unlike {@link #acceptedThrough()}, this leaves out the entries after damage or a hole. */
+    /** Unlike {@link #acceptedThrough()}, this leaves out the entries after damage or a gap. */
     public Reach reach()
     {
         return new Reach(certainSlot, lastBallot, lastSlot);
@@ -221,11 +220,7 @@ public final class Survivor implements AutoCloseable
             damage.kind() == JournalDamage.Kind.ENTRY_LOST && lastSlot < acceptedThrough());
     }
 
-    /**
-     * Checks that the log can be copied.
-     *
-     * @throws IOException if a snapshot is needed and there is none.
-     */
+    /** Throws {@link IOException} if the log cannot be copied, because it needs a snapshot and there is none. */
     public void checkSnapshot() throws IOException
     {
         CloseHelper.close(openSnapshot());
@@ -238,7 +233,8 @@ public final class Survivor implements AutoCloseable
      */
     public void replay(final ReplicatedStateMachine machine) throws IOException
     {
-        final Applier applier = new Applier(journal::read, machine, new NoReplies(), DigestHistory.small(),
+        final ReplySink noClients = (sessionId, requestId, sequence, buffer, offset, length) -> {};
+        final Applier applier = new Applier(journal::read, machine, noClients, DigestHistory.small(),
             SkipList.read(directory), new ReplyCache(1));
         try (SnapshotReader snapshot = openSnapshot())
         {
@@ -256,27 +252,6 @@ public final class Survivor implements AutoCloseable
             {
                 throw new IOException("slot " + (applier.appliedThrough() + 1) + " cannot be read");
             }
-        }
-    }
-
-    private static final class NoReplies implements ReplySink
-    {
-        @Override
-        public boolean makeRoom()
-        {
-            return true;
-        }
-
-        @Override
-        public void onResult(
-            final long sessionId,
-            final long requestId,
-            final long sequence,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length)
-        {
-            // No client waits for the replies.
         }
     }
 
@@ -350,7 +325,7 @@ public final class Survivor implements AutoCloseable
         return snapshot;
     }
 
-    /** Whether the member hosted a state machine, so that a snapshot without its state is useless. */
+    /** Whether the member ran a state machine, so that a snapshot without its state is useless. */
     private boolean hasMachine() throws IOException
     {
         for (final SnapshotInfo info : snapshots.list())

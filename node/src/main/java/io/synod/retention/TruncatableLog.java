@@ -4,7 +4,7 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
-/** The journal of a member, as far as truncation is concerned. For the replica's thread. */
+/** The operations on a member's journal that truncation needs. For the replica thread. */
 @Internal
 public interface TruncatableLog
 {

@@ -58,7 +58,7 @@ final class Truncation extends RetentionPart
         return Math.max(replica.snapshots().unneededThrough(throughSlot), lastSlotBefore(held, throughSlot));
     }
 
-    /** A record that ends after the position is needed, so the next one must begin at or before it. */
+    /** The last slot, at most the given one, whose record ends at or before a position. */
     private long lastSlotBefore(final long position, final long slot)
     {
         if (position >= log.tailPosition())
@@ -104,7 +104,7 @@ final class Truncation extends RetentionPart
             TruncationBlocker.READERS : TruncationBlocker.OPTIONS;
     }
 
-    /** Named subscriptions hold the log only up to a size limit. The cap overrides them, and all other options. */
+    /** Named subscriptions retain the log only up to a size limit. The size cap overrides all other options. */
     private boolean cut(final long snapshotSlot, final Cut how)
     {
         // A file's time is its last decided entry's, but undecided entries may have followed much later.

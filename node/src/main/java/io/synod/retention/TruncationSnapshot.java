@@ -18,7 +18,7 @@ final class TruncationSnapshot extends RetentionPart
     private static final long LEAST_PAUSE_NS = 4_000_000_000L;
 
     private final SnapshotTaker taker;
-    private SnapshotThrottle turns = new SnapshotThrottle();
+    private SnapshotThrottle throttle = new SnapshotThrottle();
     private long startedNs = Long.MIN_VALUE / 2;
     private long turnNs;
     private boolean hasTurn;
@@ -33,7 +33,7 @@ final class TruncationSnapshot extends RetentionPart
 
     void share(final SnapshotThrottle ofNode)
     {
-        turns = ofNode;
+        throttle = ofNode;
     }
 
     /** The last slot that may be truncated now, as far as snapshots are concerned. */
@@ -73,7 +73,7 @@ final class TruncationSnapshot extends RetentionPart
         if (!hasTurn && waitNs(nowNs) == 0)
         {
             hasTurn = true;
-            turnNs = turns.reserve(nowNs);
+            turnNs = throttle.reserve(nowNs);
         }
         if (waitNs(nowNs) > 0)
         {
@@ -91,7 +91,7 @@ final class TruncationSnapshot extends RetentionPart
         return Math.max(0, (hasTurn ? turnNs : startedNs + pauseNs) - nowNs);
     }
 
-    /** The store no longer lists a damaged snapshot, so another one is taken then. */
+    /** Verifies a snapshot. The store unlists a damaged one, and another snapshot is then taken. */
     private void verify(final SnapshotInfo snapshot)
     {
         try

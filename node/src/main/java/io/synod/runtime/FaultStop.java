@@ -17,7 +17,7 @@ import org.agrona.concurrent.NoOpIdleStrategy;
  * <p>
  * This must work without free memory, so the handler is notified before anything is allocated. AgentRunner only ever
  * sees a preallocated exception, after which it always closes the agent. It would not do so after an {@link Error},
- * even one from the idle strategy, so this class does the idling instead of the runner.
+ * even one from the idle strategy, so this class, and not the runner, does the idling.
  */
 public final class FaultStop implements Agent
 {

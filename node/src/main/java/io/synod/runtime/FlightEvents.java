@@ -11,16 +11,16 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
 /**
- * Events for JDK Flight Recorder, which show next to the JVM's what a member was doing when it was slow. Does nothing
- * in a Java runtime without the module {@code jdk.jfr}.
+ * Events for JDK Flight Recorder, which show, next to the JVM's events, what a member was doing when it was slow. Does
+ * nothing in a Java runtime without the module {@code jdk.jfr}.
  */
-@SuppressWarnings("UnusedVariable") // Flight Recorder reads them.
+@SuppressWarnings("UnusedVariable") // Flight Recorder reads the fields.
 public final class FlightEvents
 {
     /** An fsync that takes this long is recorded. */
     public static final long SLOW_FORCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    private static final boolean IS_THERE = ModuleLayer.boot().findModule("jdk.jfr").isPresent();
+    private static final boolean IS_AVAILABLE = ModuleLayer.boot().findModule("jdk.jfr").isPresent();
 
     private FlightEvents()
     {
@@ -29,7 +29,7 @@ public final class FlightEvents
     /** Records a leader change, with the text that was logged. */
     public static void leaderChanged(final int memberId, final String what)
     {
-        if (IS_THERE)
+        if (IS_AVAILABLE)
         {
             final LeaderChange event = new LeaderChange();
             event.memberId = memberId;
@@ -41,7 +41,7 @@ public final class FlightEvents
     /** Records a stall of the replica thread or its disk. */
     public static void stalled(final String cause)
     {
-        if (IS_THERE)
+        if (IS_AVAILABLE)
         {
             final Stall event = new Stall();
             event.cause = cause;
@@ -52,7 +52,7 @@ public final class FlightEvents
     /** Records an fsync of the journal, if it was slow. */
     public static void forced(final long ns)
     {
-        if (IS_THERE && ns >= SLOW_FORCE_NS)
+        if (IS_AVAILABLE && ns >= SLOW_FORCE_NS)
         {
             final SlowForce event = new SlowForce();
             event.took = ns;
@@ -62,7 +62,7 @@ public final class FlightEvents
 
     public static void snapshot(final Runnable job)
     {
-        if (!IS_THERE)
+        if (!IS_AVAILABLE)
         {
             job.run();
             return;

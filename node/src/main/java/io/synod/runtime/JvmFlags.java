@@ -17,8 +17,8 @@ public final class JvmFlags
     }
 
     /**
-     * Agrona's buffers use a package that the JDK does not export. Without the flag the first buffer fails with an
-     * IllegalAccessError that does not name it.
+     * Checks that Agrona's buffers can use a package that the JDK does not export. Without the flag the first buffer
+     * fails with an IllegalAccessError that does not name it.
      *
      * @throws ConfigException if the flag is missing; the message says where to add it.
      */

@@ -16,7 +16,7 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Checks the versions of Aeron and Agrona on the class path, which an application's other dependencies may have
- * replaced. An unsupported one would fail later with a {@link LinkageError}, often on a background thread.
+ * replaced. An unsupported version would fail later with a {@link LinkageError}, often on a background thread.
  */
 public final class LibraryVersions
 {
@@ -37,7 +37,11 @@ public final class LibraryVersions
     public static void check()
     {
         final List<String> problems = new ArrayList<>();
-        check("org.agrona:agrona", versionOf(DirectBuffer.class, "Agrona"), OLDEST_AGRONA, problems);
+        final String agrona = versionOf(DirectBuffer.class, "Agrona");
+        if (agrona != null && isOlder(agrona, OLDEST_AGRONA))
+        {
+            problems.add("found org.agrona:agrona " + agrona + ", but Synod needs " + OLDEST_AGRONA + " or later");
+        }
         checkAeron("io.aeron:aeron-client", versionOf(Aeron.class, "Aeron"), problems);
         checkAeron("io.aeron:aeron-driver", versionOf(MediaDriver.class, "Aeron"), problems);
         if (problems.isEmpty() && versionOf(MediaDriver.class, "Aeron") == null && !hasAsyncExecutor())
@@ -66,15 +70,6 @@ public final class LibraryVersions
     {
         return Arrays.stream(MediaDriver.Context.class.getMethods())
             .anyMatch(method -> ASYNC_EXECUTOR.equals(method.getName()));
-    }
-
-    private static void check(
-        final String artifact, final String found, final String oldest, final List<String> problems)
-    {
-        if (found != null && isOlder(found, oldest))
-        {
-            problems.add("found " + artifact + " " + found + ", but Synod needs " + oldest + " or later");
-        }
     }
 
     /** Null if it is unknown, as in a shaded jar, whose manifest describes the application. */

@@ -23,7 +23,7 @@ final class ClientAppends
     private final MemberServices services;
     private final SessionWatch watch;
     private final DueReplies replies;
-    private final ClientThrottle paces;
+    private final ClientThrottle throttle;
     private final Consumer<String> onThrottled;
     private final CommandSubstitution.Check admission;
     private final boolean isNamedLog;
@@ -44,9 +44,9 @@ final class ClientAppends
         this.services = services;
         this.watch = watch;
         this.replies = replies;
-        paces = links.clients().paces;
+        throttle = links.clients().throttle;
         isNamedLog = links.isNamedLog();
-        onThrottled = services::onThrottled;
+        onThrottled = services::onRefused;
         admission = (buffer, offset, length) ->
             Objects.requireNonNullElse(services.refusalOf(buffer, offset, length), buffer);
     }
@@ -84,9 +84,9 @@ final class ClientAppends
             return true;
         }
         // Retransmitted commands have already been counted.
-        final boolean isPaced =
-            !paces.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
-        if (isPaced && !paces.mayAppend(services.client(), nowNs, onThrottled))
+        final boolean isThrottled =
+            !throttle.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
+        if (isThrottled && !throttle.mayAppend(services.client(), nowNs, onThrottled))
         {
             return onNoCapacity(connection, requestId, nowNs);
         }
@@ -96,9 +96,9 @@ final class ClientAppends
         if (result > 0)
         {
             commands += count;
-            if (isPaced)
+            if (isThrottled)
             {
-                paces.onAppended(services.client(), count, length, nowNs);
+                throttle.onAppended(services.client(), count, length, nowNs);
             }
             if (requestId > connection.takenThrough)
             {
@@ -115,7 +115,7 @@ final class ClientAppends
             onNoCapacity(connection, requestId, nowNs) : onNotTaken(connection, sessionId, result, nowNs);
     }
 
-    /** Returns false if the command stays in its stream. */
+    /** Handles a command that cannot be accepted now. Returns false if it stays in its stream. */
     private boolean onNoCapacity(final Connection connection, final long requestId, final long nowNs)
     {
         watch.onHeard(connection.sessionId, nowNs);
@@ -127,7 +127,7 @@ final class ClientAppends
         return isNamedLog;
     }
 
-    /** A rejection replaces the command in the log, so that a later leader cannot execute the rejected command. */
+    /** Offers a command, or a rejection in its place, so that a later leader cannot execute the rejected command. */
     private long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
     {

@@ -40,17 +40,13 @@ public final class ClientService implements RequestInbox
     private final PositionReplies positions;
     private final StartLookups starts;
     private final LeaderChangeDetector leaderChanges;
-    private final ClientThrottle paces;
+    private final ClientThrottle throttle;
     private final ClientAppends appends;
     private final MachineResponses machineResponses;
     private final boolean isNamedLog;
     private long nowNs;
 
-    /**
-     * Starts without clients.
-     *
-     * @param services serves the requests that do not concern the log itself.
-     */
+    /** {@code services} serves the requests that do not concern the log itself. */
     public ClientService(
         final Replica replica,
         final DeskConfig config,
@@ -69,7 +65,7 @@ public final class ClientService implements RequestInbox
         replies = new DueReplies(replica, config, services);
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
-        paces = clients.paces;
+        throttle = clients.throttle;
         appends = new ClientAppends(replica, config.maxInFlight(), links, connections, services, watch, replies);
         machineResponses = new MachineResponses(replica, connections, services);
         isNamedLog = links.isNamedLog();
@@ -79,11 +75,7 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    /**
-     * Sends replies that are due, and drops clients that are gone.
-     *
-     * @param now monotonic time, from the same clock as the replica's.
-     */
+    /** Sends replies that are due, and drops clients that are gone. {@code now} is from the replica's clock. */
     public int work(final long now)
     {
         nowNs = now;
@@ -113,14 +105,14 @@ public final class ClientService implements RequestInbox
     {
         if (!isNamedLog)
         {
-            paces.use(limits);
+            throttle.use(limits);
         }
     }
 
     /** The number of clients that were throttled in the last second. */
     public int throttledClients()
     {
-        return paces.throttled(nowNs);
+        return throttle.throttled(nowNs);
     }
 
     public int connectionCount()
@@ -143,11 +135,7 @@ public final class ClientService implements RequestInbox
         return machineResponses;
     }
 
-    /**
-     * Whether a client is still connected.
-     *
-     * @return false if it has disconnected, or was silent for too long.
-     */
+    /** Returns false if the client has disconnected, or was silent for too long. */
     public boolean isConnected(final long connectionId)
     {
         return connections.find(connectionId) != null;
@@ -343,7 +331,7 @@ public final class ClientService implements RequestInbox
         }
     }
 
-    /** The text of an error may quote a command or the state. */
+    /** Hides the text of an error, which may quote a command or the state. */
     private static Alarm withoutStoredData(final Alarm alarm)
     {
         return alarm.kind() != AlarmKind.ERRORS ? alarm :
@@ -380,8 +368,7 @@ public final class ClientService implements RequestInbox
         final int offset,
         final int length)
     {
-        final Connection connection = connections.served(connectionId);
-        if (connection != null)
+        if (connections.served(connectionId) != null)
         {
             services.askMachine(connectionId, nonce, leastSequence, query, offset, length);
         }
@@ -390,8 +377,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onSubscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
-        final Connection connection = connections.served(connectionId);
-        if (connection != null)
+        if (connections.served(connectionId) != null)
         {
             feeds.subscribe(connectionId, subscriptionId, fromSequence);
         }
@@ -419,8 +405,7 @@ public final class ClientService implements RequestInbox
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
-        final Connection connection = connections.served(connectionId);
-        if (connection != null)
+        if (connections.served(connectionId) != null)
         {
             feeds.backUp(connectionId, backupId, leastSlot, bytesPerSecond);
         }

@@ -34,7 +34,7 @@ final class Connection
     ClusterMembers reportedMembers;
 
     long sessionId;
-    /** The ballot for which the next two request ids are valid: the last proposed, and the last acknowledged. */
+    /** The next two request ids, the last proposed and the last acknowledged, are valid only at this ballot. */
     long takenBallot;
     long takenThrough;
     long ackedThrough;
@@ -135,7 +135,7 @@ final class Connection
         return proposal != null && !proposal.isAnswered();
     }
 
-    /** The client uses this session from now on. */
+    /** Switches to another session, and resets the state of the previous one. */
     void use(final long newSessionId)
     {
         if (newSessionId != sessionId)

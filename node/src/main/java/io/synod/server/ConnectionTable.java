@@ -18,7 +18,7 @@ final class ConnectionTable
     private static final long REOPEN_AFTER_NS = 1_000_000_000L;
 
     /** The minimum interval between sweeps for dead clients while the connection limit is reached. */
-    private static final long MAKE_ROOM_AFTER_NS = 100_000_000L;
+    private static final long FULL_SWEEP_INTERVAL_NS = 100_000_000L;
 
     /** The most connections served in one iteration, so that a new leader with thousands of them stays responsive. */
     private static final int SERVED_PER_STEP = 256;
@@ -35,7 +35,7 @@ final class ConnectionTable
     private boolean hasStarted;
     private long nowNs;
     private long sweptNs;
-    private long roomMadeNs = Long.MIN_VALUE / 2;
+    private long fullSweptNs = Long.MIN_VALUE / 2;
     /** The number of connection attempts rejected at the limit. */
     private long refusedClients;
 
@@ -58,8 +58,8 @@ final class ConnectionTable
     }
 
     /**
-     * Records activity on a connection, and returns it; null if it is unknown. A client whose result queue is full
-     * counts as silent, because it stalls the state machine.
+     * Records activity on a connection, and returns it; null if it is unknown. A client whose result queue is full is
+     * treated as silent, because it stalls the state machine.
      */
     Connection heard(final long connectionId)
     {
@@ -101,10 +101,10 @@ final class ConnectionTable
         final String client = repliesStreamId + " " + responseChannel;
         final Connection previous = connecting(connectionId, client);
         final boolean isServed = previous != null && previous.refusal == Refusals.NONE;
-        final boolean hasRoom = isServed || makeRoom(client, maxConnections);
-        // Look it up again: making room drops connections that were refused.
+        final boolean hasCapacity = isServed || ensureCapacity(client, maxConnections);
+        // Look it up again: freeing capacity drops connections that were refused.
         final Connection known = heard(connectionId);
-        if (known != null && (isServed || !hasRoom))
+        if (known != null && (isServed || !hasCapacity))
         {
             known.isStateDue = true;
             wake(known);
@@ -114,8 +114,8 @@ final class ConnectionTable
         {
             forget(known);
         }
-        refusedClients += hasRoom ? 0 : 1;
-        if (!hasRoom && (byId.size() >= served + NodeClients.REFUSED_ROOM || !clients.countRefusal(nowNs)))
+        refusedClients += hasCapacity ? 0 : 1;
+        if (!hasCapacity && (byId.size() >= served + NodeClients.MAX_REFUSALS || !clients.countRefusal(nowNs)))
         {
             return;
         }
@@ -125,7 +125,7 @@ final class ConnectionTable
         {
             return;
         }
-        final int refusal = hasRoom ? Refusals.NONE : Refusals.CONNECTION_LIMIT;
+        final int refusal = hasCapacity ? Refusals.NONE : Refusals.CONNECTION_LIMIT;
         add(new Connection(connectionId, client, outbox, refusal, version));
     }
 
@@ -169,9 +169,9 @@ final class ConnectionTable
     }
 
     /**
-     * The client uses this session from now on, and gets the state machine's replies for it unless it is closed. A
-     * closed session has no owner, so any client can name it, while the state machine may not yet have answered its
-     * last commands. Those replies must not follow the session to another connection.
+     * Binds a connection to a session. The client gets the state machine's replies for it unless it is closed. A closed
+     * session has no owner, so any client can name it, while the state machine may not yet have answered its last
+     * commands. Those replies must not follow the session to another connection.
      */
     void use(final Connection connection, final long sessionId, final DueReplies replies)
     {
@@ -270,15 +270,15 @@ final class ConnectionTable
      * silent for half the timeout, which is many keep-alives. A reconnecting client must not lose its session because a
      * dead connection occupies its place.
      */
-    private boolean makeRoom(final String client, final int maxClients)
+    private boolean ensureCapacity(final String client, final int maxClients)
     {
         // Rate-limited, because a process may have thousands of appenders, and a sweep for each would stall the leader.
-        if (!clients.hasRoom(client, maxClients) && nowNs - roomMadeNs >= MAKE_ROOM_AFTER_NS)
+        if (!clients.hasCapacity(client, maxClients) && nowNs - fullSweptNs >= FULL_SWEEP_INTERVAL_NS)
         {
-            roomMadeNs = nowNs;
+            fullSweptNs = nowNs;
             sweep(timeoutNs / 2);
         }
-        return clients.hasRoom(client, maxClients);
+        return clients.hasCapacity(client, maxClients);
     }
 
     private void sweep(final long silentNs)
@@ -301,11 +301,11 @@ final class ConnectionTable
     }
 
     /** Drops all connections, after a last message to each. */
-    void dismissAll(final Consumer<Connection> farewell)
+    void dismissAll(final Consumer<Connection> sendLastMessage)
     {
         for (final Connection connection : byId.values().toArray(new Connection[0]))
         {
-            farewell.accept(connection);
+            sendLastMessage.accept(connection);
             forget(connection);
         }
     }

@@ -9,8 +9,8 @@ final class DroppedCommands
 {
     private static final long FIRST_DELAY_NS = 1_000_000L;
     private static final long MAX_DELAY_NS = 256_000_000L;
-    /** Needed because a client that has an earlier leader's acknowledgement never resends the first dropped command. */
-    private static final long PATIENCE_NS = 500_000_000L;
+    /** Dropping ends after this time: a client with an earlier leader's acknowledgement never resends the command. */
+    private static final long RESEND_TIMEOUT_NS = 500_000_000L;
 
     /** The request id of the first dropped command; 0 if there is none. */
     private long first;
@@ -36,7 +36,7 @@ final class DroppedCommands
         {
             return false;
         }
-        if (requestId == first || wasAskedFor && nowNs - sinceNs >= PATIENCE_NS)
+        if (requestId == first || wasAskedFor && nowNs - sinceNs >= RESEND_TIMEOUT_NS)
         {
             first = 0;
         }
@@ -56,9 +56,7 @@ final class DroppedCommands
         return first != 0 && !wasAskedFor;
     }
 
-    /**
-     * Asks the client to resend once a decision has freed some of the window, or after a delay for any other obstacle.
-     */
+    /** Asks the client to resend, once a decision has freed some of the window, or else after a delay. */
     int askIfDue(final Connection connection, final long presentDecidedThrough, final long nowNs)
     {
         final boolean isDue = presentDecidedThrough != decidedThrough || nowNs - sinceNs >= delayNs;

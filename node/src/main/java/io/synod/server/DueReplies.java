@@ -44,7 +44,7 @@ final class DueReplies
             workCount++;
         }
         workCount += connection.workProposals(replica);
-        if (connection.isAckDue() && connection.results.hasRoomBehindLongOnes())
+        if (connection.isAckDue() && connection.results.allowsAcksAfterLongAnswer())
         {
             // Acknowledge first, because the parts of a long answer would fill the client's stream.
             workCount += sendAcks(connection);

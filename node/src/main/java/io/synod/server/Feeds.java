@@ -6,17 +6,13 @@ import io.synod.feed.TimeSearch;
 /** Receives clients' requests for subscriptions and backups, which another thread serves. */
 public interface Feeds
 {
-    /**
-     * Opens a subscription, or moves an open one to another command.
-     *
-     * @param fromSequence first command to send, at least 1.
-     */
+    /** Opens a subscription at a sequence, which is at least 1, or moves an open subscription there. */
     void subscribe(long connectionId, long subscriptionId, long fromSequence);
 
     /** Raises a subscription's limit: see {@link io.synod.transport.client.SubscriptionCredit}. */
     default void credit(final long connectionId, final long subscriptionId, final long byteLimit)
     {
-        // Only named logs count credit.
+        // Only named logs use credit.
     }
 
     /** Queues a search for a thread that may block on the disk. */

@@ -8,7 +8,7 @@ import io.synod.transport.keys.Party.Right;
 /** Which log a {@link RightsCheck} guards, and what a client's credentials allow there. */
 public final class LogScope
 {
-    /** Log 0. Every client may connect to it and ask for its status, because it holds the list of nodes. */
+    /** Log 0. Every client may connect to it and ask for its status, because it has the list of nodes. */
     public static final LogScope DEFAULT = new LogScope("");
 
     /**

@@ -49,7 +49,7 @@ public final class MachineResponses
      * and the client asks again.
      *
      * @param result the last applied sequence, or a code of {@link MachineReplies}.
-     * @param buffer holds the answer, as in {@link #onResult}.
+     * @param buffer contains the answer, as in {@link #onResult}.
      */
     public void onMachineAnswer(
         final long connectionId,

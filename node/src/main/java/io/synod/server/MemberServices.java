@@ -21,10 +21,8 @@ public interface MemberServices
     void fill(MemberStatus status);
 
     /**
-     * Whether a member runs a release without subscription position entries. It would reject them, and two such members
-     * would block the log permanently.
-     *
-     * @return true until the last one is upgraded.
+     * Whether any member runs a release that rejects entries with subscription positions. Two such members would block
+     * the log permanently.
      */
     default boolean hasOlderMember()
     {
@@ -61,64 +59,37 @@ public interface MemberServices
         return true;
     }
 
-    /** Receives a line for the audit log about a request that was rejected. */
+    /** Receives a line for the audit log about a request that was rejected, or a client that is throttled. */
     default void onRefused(final String line)
     {
         // There is no audit log.
     }
 
-    /** Receives a log line about a client that is throttled for exceeding its {@link ClientLimits}. */
-    default void onThrottled(final String line)
-    {
-        // Not logged by default.
-    }
-
-    /**
-     * The current membership.
-     *
-     * @return null if it has not changed since the cluster was formed; otherwise a new object after each change.
-     */
+    /** The membership, a new object after each change; null if it has not changed since the cluster was formed. */
     default ClusterMembers members()
     {
         return null;
     }
 
-    /**
-     * Proposes a membership change, if this member leads.
-     *
-     * @param order the change and the member that it affects.
-     * @return the slot of the change, which is not decided yet; or a code of {@link io.synod.protocol.Proposal}.
-     */
+    /** Proposes a membership change. Returns its slot, which is not decided yet, or a code of {@link Proposal}. */
     default long changeMember(final MemberOrder order)
     {
         return Proposal.NOT_LEADER;
     }
 
-    /**
-     * The substitute to append for a command that would exceed the state machine's size limit.
-     *
-     * @return null to append the command itself.
-     */
+    /** The substitute for a command that would exceed the state machine's size limit; null to append the command. */
     default DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         return null;
     }
 
-    /**
-     * Called when a client confirms that it has the state machine's answers up to a request.
-     *
-     * @param throughRequest inclusive.
-     */
+    /** Called when a client confirms that it has the state machine's answers up to a request, inclusive. */
     default void onRepliesTaken(final long sessionId, final long throughRequest)
     {
         // Without a state machine, no answers are retained.
     }
 
-    /**
-     * Called when a client asks for all of the state machine's answers from a request on, including earlier ones.
-     *
-     * @param fromRequest the first request whose answer it lacks.
-     */
+    /** Called when a client asks for all answers from the first that it lacks, even those that were sent before. */
     default void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
         // Without a state machine there are no answers.
@@ -147,12 +118,7 @@ public interface MemberServices
         // There is no state machine by default.
     }
 
-    /**
-     * Takes a snapshot for a client, which repeats its request until the snapshot is written.
-     *
-     * @param nonce identifies the request.
-     * @return the snapshot's progress, or why there is none.
-     */
+    /** Takes a snapshot, or returns its progress or why there is none. The client repeats its request and nonce. */
     default SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
         return SnapshotAnswer.without(SnapshotOutcome.UNSUPPORTED);

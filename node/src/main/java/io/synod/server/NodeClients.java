@@ -8,7 +8,7 @@ import org.agrona.collections.Object2ObjectHashMap;
 public final class NodeClients
 {
     /** The number of connections above the limit that get a rejection; further ones get no response. */
-    static final int REFUSED_ROOM = 16;
+    static final int MAX_REFUSALS = 16;
 
     /**
      * The period for that number of rejections. A closed channel keeps its socket for two seconds, and rejected clients
@@ -19,14 +19,14 @@ public final class NodeClients
     /** The limit on all connections together. The configured limit counts processes, which may have many each. */
     private static final int MAX_CONNECTIONS = 1 << 16;
 
-    final ClientThrottle paces = new ClientThrottle();
+    final ClientThrottle throttle = new ClientThrottle();
     /** For each client process that is served, the number of its connections. */
     private final Object2ObjectHashMap<String, MutableInteger> clients = new Object2ObjectHashMap<>();
     private int connections;
     private long refusalsNs = Long.MIN_VALUE / 2;
     private int refusals;
 
-    boolean hasRoom(final String client, final int maxClients)
+    boolean hasCapacity(final String client, final int maxClients)
     {
         return connections < MAX_CONNECTIONS && (clients.size() < maxClients || clients.containsKey(client));
     }
@@ -55,6 +55,6 @@ public final class NodeClients
             refusals = 0;
         }
         refusals++;
-        return refusals <= REFUSED_ROOM;
+        return refusals <= MAX_REFUSALS;
     }
 }

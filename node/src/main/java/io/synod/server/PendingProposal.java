@@ -21,7 +21,7 @@ final class PendingProposal
         SESSION, POSITION, MEMBERS
     }
 
-    /** Stands for "no result yet": neither a slot nor a code. */
+    /** Means "no result yet": neither a slot nor a code. */
     private static final long NONE = 0;
 
     final Kind kind;
@@ -53,11 +53,7 @@ final class PendingProposal
         return isAnswered;
     }
 
-    /**
-     * Handles a retry. The client gets the same reply if it is still valid; otherwise the entry is proposed again.
-     *
-     * @param isValid whether the result is still valid.
-     */
+    /** Handles a retry. The client gets the same result if it is still valid, or else the entry is proposed again. */
     void repeat(final LongPredicate isValid)
     {
         isAnswered = false;

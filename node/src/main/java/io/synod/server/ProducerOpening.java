@@ -10,13 +10,13 @@ import io.synod.session.ProducerState;
 import io.synod.session.ProducerTable;
 
 /**
- * Serves one request for a producer's session, as a {@link PendingProposal}. A rejection is final for the client, but
- * the leader that makes it may be deposed. So the leader proposes an empty entry, and responds when that is decided.
+ * Serves one request for a producer's session, as a {@link PendingProposal}. A rejection is final, but a deposed leader
+ * may reject wrongly. So the leader first proposes an empty entry, and responds when that is decided.
  */
 final class ProducerOpening
 {
     /** How long a request waits for a member that the leader has not heard from yet. */
-    private static final long PATIENCE_NS = 5_000_000_000L;
+    private static final long VERSION_WAIT_NS = 5_000_000_000L;
 
     private final Replica replica;
     private final MemberServices services;
@@ -46,7 +46,7 @@ final class ProducerOpening
         if (replica.role() == Role.LEADER && version < MemberServices.PRODUCERS_SINCE_VERSION &&
             replica.sessions().producers().size() == 0)
         {
-            return version == 0 && nowNs - arrivedNs < PATIENCE_NS ? Proposal.WINDOW_FULL : Proposal.OLDER_MEMBER;
+            return version == 0 && nowNs - arrivedNs < VERSION_WAIT_NS ? Proposal.WINDOW_FULL : Proposal.OLDER_MEMBER;
         }
         final long result = replica.openProducer(claim, claimant, sessionOwner);
         final boolean isRejected = result == Proposal.STALE_EPOCH || result == Proposal.NOT_OWNER ||

@@ -16,12 +16,7 @@ public interface ResponseLinks
      */
     ReplyOutbox open(long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel);
 
-    /**
-     * Whether a response channel could not be opened, or was lost.
-     *
-     * @param connectionId of a client with a response channel.
-     * @return true if it has to be opened again.
-     */
+    /** Whether an existing connection's response channel has failed or was lost, and has to be opened again. */
     boolean isFailed(long connectionId);
 
     void close(long connectionId);

@@ -70,7 +70,6 @@ public final class RightsCheck implements RequestInbox
     private Sender sender;
 
     /**
-     * Creates the check for a member.
      *
      * @param senders    supplies the sender of the current request.
      * @param authorizer the state machine's check of commands and queries.
@@ -128,7 +127,7 @@ public final class RightsCheck implements RequestInbox
             "it has no right to " + right.word());
     }
 
-    /** Session ids can be guessed, and the replies to commands go to whichever connection used their session last. */
+    /** Checks a session's owner: ids can be guessed, and replies go to the connection that used the session last. */
     private boolean mayUse(final long sessionId)
     {
         final long owner = owners.ofSession.applyAsLong(sessionId);

@@ -112,8 +112,8 @@ public final class Sender
     }
 
     /**
-     * Also needs {@code read}, because the client confirms such a write with a query. Credentials in the format of
-     * release 0.1.0 have the same rights on all their logs.
+     * Writing also needs {@code read}, because the client confirms such a write with a query. Credentials in the format
+     * of release 0.1.0 have the same rights on all their logs.
      */
     private boolean mayWriteTo(final String log)
     {
@@ -156,7 +156,7 @@ public final class Sender
         return recorded == owner || recorded == (owner & LOWER_HALF) || recorded == 0;
     }
 
-    /** Named subscriptions belong to a client's name, so they outlast a change of its rights. */
+    /** The sender as the owner of named subscriptions. That is its name, so ownership outlasts a change of rights. */
     public Claimant claimant(final LogScope scope)
     {
         return new Claimant(party.isMember() ? Claimant.CLUSTER : party.name(), scope.allows(party, Right.ADMINISTER));

@@ -8,28 +8,17 @@ import io.synod.transport.keys.Party;
 /** Caches the {@link Sender} of each client, so that checking a command neither hashes nor allocates. */
 public final class Senders
 {
-    /**
-     * Bounds the cache, because each handshake creates a new {@link Party}, and nothing reports when one is no longer
-     * in use.
-     */
+    /** Each handshake creates a new {@link Party}, and nothing reports when it is unused, so the cache is bounded. */
     private static final int MAX_CACHED = 1 << 14;
 
     private final IdentityHashMap<Party, Sender> cached = new IdentityHashMap<>();
 
     public Sender of(final Party party)
     {
-        final Sender known = cached.get(party);
-        return known != null ? known : add(party);
-    }
-
-    private Sender add(final Party party)
-    {
-        if (cached.size() == MAX_CACHED)
+        if (cached.size() == MAX_CACHED && !cached.containsKey(party))
         {
             cached.clear();
         }
-        final Sender sender = Sender.of(party);
-        cached.put(party, sender);
-        return sender;
+        return cached.computeIfAbsent(party, Sender::of);
     }
 }

@@ -14,7 +14,7 @@ import io.synod.session.SessionTable;
  */
 final class SessionWatch
 {
-    private static final int LOOKS_PER_TIMEOUT = 8;
+    private static final int CHECKS_PER_TIMEOUT = 8;
     private static final long NEVER = Long.MIN_VALUE;
 
     private final Replica replica;
@@ -22,7 +22,7 @@ final class SessionWatch
     private final Long2LongHashMap heardNs = new Long2LongHashMap(NEVER);
     private long ledBallot;
     private long ledSinceNs;
-    private long lookedNs;
+    private long checkedNs;
     private long workedNs;
 
     SessionWatch(final Replica replica, final long timeoutNs)
@@ -49,18 +49,18 @@ final class SessionWatch
         {
             ledBallot = replica.leaderBallot();
             ledSinceNs = nowNs;
-            lookedNs = nowNs;
+            checkedNs = nowNs;
         }
-        if (nowNs - lookedNs < timeoutNs / LOOKS_PER_TIMEOUT)
+        if (nowNs - checkedNs < timeoutNs / CHECKS_PER_TIMEOUT)
         {
             return 0;
         }
-        lookedNs = nowNs;
+        checkedNs = nowNs;
         heardNs.keySet().removeIfLong(sessionId -> !replica.sessions().isOpen(sessionId));
-        return replica.role() == Role.LEADER ? look(nowNs) : 0;
+        return replica.role() == Role.LEADER ? closeExpired(nowNs) : 0;
     }
 
-    private int look(final long nowNs)
+    private int closeExpired(final long nowNs)
     {
         final SessionTable sessions = replica.sessions();
         int closed = 0;

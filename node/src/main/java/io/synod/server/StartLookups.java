@@ -55,7 +55,7 @@ final class StartLookups
 
     void onRequest(final Connection connection, final long nonce, final long timeNs, final String name)
     {
-        // Shows the client that this release knows the request.
+        // Shows the client that this member's release supports the request.
         connection.answers.sendStartFound(nonce, StartFound.PENDING);
         if (pending.stream().noneMatch(lookup -> lookup.connection == connection))
         {

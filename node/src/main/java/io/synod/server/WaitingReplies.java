@@ -19,7 +19,7 @@ import io.synod.transport.client.ReplyOutbox;
  */
 final class WaitingReplies
 {
-    /** Enough for a thousand short results, the default limit of requests in flight. */
+    /** The queue's limit: enough for a thousand short results, the default limit of requests in flight. */
     static final int MAX_BYTES = 1 << 24;
 
     /** A pseudo sequence, which means that the answers up to this request are no longer retained. */
@@ -32,13 +32,11 @@ final class WaitingReplies
     private static final int IDLE_BYTES = 1 << 16;
 
     private final ReplyOutbox answers;
-    /**
-     * Each record has the source, request id (0 for a query), result, and the bytes, or the length of a long answer.
-     */
+    /** A record has the source, request id (0 for a query), result, and the answer or, if it is long, its length. */
     private final ExpandableRingBuffer ring = new ExpandableRingBuffer(0, MAX_BYTES, false);
     private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
     private final ExpandableRingBuffer.MessageConsumer sender = this::send;
-    private final ArrayDeque<DirectBuffer> longOnes = new ArrayDeque<>(1);
+    private final ArrayDeque<DirectBuffer> longAnswers = new ArrayDeque<>(1);
     private final AnswerPart part = new AnswerPart();
     private int longBytes;
     /** The progress of the first long answer. */
@@ -67,9 +65,9 @@ final class WaitingReplies
      * Whether acknowledgements may be sent although answers are queued. Long answers are always queued, and a client
      * that expects them keeps few requests in flight.
      */
-    boolean hasRoomBehindLongOnes()
+    boolean allowsAcksAfterLongAnswer()
     {
-        return !longOnes.isEmpty() && ring.size() + longBytes <= MAX_BYTES / 2;
+        return !longAnswers.isEmpty() && ring.size() + longBytes <= MAX_BYTES / 2;
     }
 
     /**
@@ -109,7 +107,7 @@ final class WaitingReplies
         scratch.putLong(24, isLong ? length : 0);
         if (isLong)
         {
-            longOnes.add(new UnsafeBuffer(buffer, offset, length));
+            longAnswers.add(new UnsafeBuffer(buffer, offset, length));
             longBytes += length;
         }
         else
@@ -170,7 +168,7 @@ final class WaitingReplies
     /** Continues sending the first long answer. Returns false if a part is left. */
     private boolean sendParts(final long source, final long requestId, final long result)
     {
-        final DirectBuffer answer = longOnes.peek();
+        final DirectBuffer answer = longAnswers.peek();
         final int total = answer.capacity();
         final int partLength = Math.max(answers.maxWholeReply(), (total + MAX_PARTS - 1) / MAX_PARTS);
         while (sentLength < total)
@@ -186,7 +184,7 @@ final class WaitingReplies
         }
         sentLength = 0;
         longBytes -= total;
-        longOnes.remove();
+        longAnswers.remove();
         return true;
     }
 }

@@ -35,7 +35,7 @@ class GrowingRingTest
                 if (random.nextInt(1 + seed % 20) == 0)
                 {
                     final int before = waiting.size();
-                    final int count = ring.controlledRead((found, buffer, index, foundLength) ->
+                    final int count = ring.read((found, buffer, index, foundLength) ->
                     {
                         assertEquals(waiting.remove(), found);
                         return ControlledMessageHandler.Action.CONTINUE;

@@ -26,7 +26,7 @@ final class LogDiagnosisTest
     private static List<Symptom> look(final LogStatus log)
     {
         final List<Symptom> symptoms = new ArrayList<>();
-        LogDiagnosis.look("member 0", log, symptoms);
+        LogDiagnosis.diagnose("member 0", log, symptoms);
         return symptoms;
     }
 

@@ -41,7 +41,7 @@ final class PathDiagnosisTest
     private static List<Symptom> look(final List<MemberAnswer> before, final List<MemberAnswer> now)
     {
         final List<Symptom> symptoms = new ArrayList<>();
-        new PathDiagnosis(before, now, symptoms).look();
+        new PathDiagnosis(before, now, symptoms).diagnose();
         return symptoms;
     }
 

@@ -31,13 +31,13 @@ final class ApplierThreadsTest implements Agent
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger closed = new AtomicInteger();
 
-    private void lookUntil(final BooleanSupplier isDone)
+    private void checkUntil(final BooleanSupplier isDone)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (!isDone.getAsBoolean())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "timed out");
-            threads.look(System.nanoTime());
+            threads.check(System.nanoTime());
             YieldingIdleStrategy.INSTANCE.idle();
         }
     }
@@ -52,13 +52,13 @@ final class ApplierThreadsTest implements Agent
             {
                 new ApplierTask(threads, faults::add, faults::add).start(this);
             }
-            lookUntil(() -> threads.isExhausted() && started.get() >= ApplierThreads.MAX_THREADS);
+            checkUntil(() -> threads.isExhausted() && started.get() >= ApplierThreads.MAX_THREADS);
             final AtomicInteger looks = new AtomicInteger();
-            lookUntil(() -> looks.incrementAndGet() > 10 * ApplierThreads.SLOW_LOOKS);
+            checkUntil(() -> looks.incrementAndGet() > 10 * ApplierThreads.SLOW_CHECKS);
             assertEquals(ApplierThreads.MAX_THREADS, started.get());
 
             mayReturn.complete(null);
-            lookUntil(() -> started.get() == LOGS && threads.detachedThreads() == 0);
+            checkUntil(() -> started.get() == LOGS && threads.detachedThreads() == 0);
         }
         assertEquals(LOGS, closed.get());
         assertEquals(List.of(), faults);

@@ -35,15 +35,15 @@ final class LogEventsTest
     void onlyLastingProblemsAreLoggedAndAtMostOnceAMinute()
     {
         final List<LogNote> notes = new ArrayList<>(List.of(new LogNote(LogNote.Kind.NO_LEADER, "a", "", 0)));
-        events.lookAtTroubles(notes, 0);
-        events.lookAtTroubles(List.of(), 9 * SECOND);
+        events.checkTroubles(notes, 0);
+        events.checkTroubles(List.of(), 9 * SECOND);
         assertEquals(List.of(), lines);
         for (int second = 10; second < 79; second++)
         {
-            events.lookAtTroubles(notes, second * SECOND);
+            events.checkTroubles(notes, second * SECOND);
             notes.add(new LogNote(LogNote.Kind.MISSING, "b" + second, "", 0));
         }
-        events.lookAtTroubles(List.of(), 80 * SECOND);
+        events.checkTroubles(List.of(), 80 * SECOND);
         assertEquals(List.of("named logs need attention: a (no leader), b10 (missing), b11 (missing) and 8 more. " +
             "Run 'synod doctor' for the cause", "named logs: none needs attention any more"), lines);
     }

@@ -53,7 +53,7 @@ final class StartQueueTest
     void replicasThatNeverSettleDoNotBlockTheOthers()
     {
         queue.work(0);
-        assertEquals(0, queue.work(StartQueue.PATIENCE_NS - 1));
-        assertEquals(MAX, queue.work(StartQueue.PATIENCE_NS));
+        assertEquals(0, queue.work(StartQueue.SETTLE_TIMEOUT_NS - 1));
+        assertEquals(MAX, queue.work(StartQueue.SETTLE_TIMEOUT_NS));
     }
 }

@@ -135,12 +135,12 @@ final class BackupSenderTest
             sender.start(FIRST, client, 1, SLOTS, RATE);
             for (int i = 0; i < 20_000 && !client.writer.isComplete(); i++)
             {
-                assertEquals(0, sender.whole());
+                assertEquals(0, sender.completed());
                 work(1);
             }
             sender.forget(FIRST);
 
-            assertEquals(1, sender.whole());
+            assertEquals(1, sender.completed());
         }
     }
 
@@ -152,10 +152,10 @@ final class BackupSenderTest
             sender.start(FIRST, client, RequestInbox.PROVISIONAL_BACKUPS + 1, SLOTS, RATE << 10);
             work(100);
             assertTrue(client.writer.isComplete());
-            assertEquals(0, sender.whole());
+            assertEquals(0, sender.completed());
 
             sender.start(SECOND, confirming, RequestInbox.BACKUP_CONFIRMATION, 0, RATE);
-            assertEquals(1, sender.whole());
+            assertEquals(1, sender.completed());
         }
     }
 

@@ -85,7 +85,7 @@ final class ClientLimitsTest
         }
 
         @Override
-        public void onThrottled(final String line)
+        public void onRefused(final String line)
         {
             log.add(line);
         }

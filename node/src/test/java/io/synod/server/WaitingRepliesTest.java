@@ -98,12 +98,12 @@ final class WaitingRepliesTest
         }
         assertEquals(15, count);
         assertTrue(results.isFull());
-        assertFalse(results.hasRoomBehindLongOnes());
+        assertFalse(results.allowsAcksAfterLongAnswer());
 
         told.room = 8 * 64;
         results.send();
         assertFalse(results.isFull());
-        assertTrue(results.hasRoomBehindLongOnes());
+        assertTrue(results.allowsAcksAfterLongAnswer());
     }
 
     /** A client that does not read what it asks holds up nobody. */

@@ -34,7 +34,7 @@ final class LocalReplicas implements Replicas
     /** The logs whose new options could not be stored, with the time of the last attempt. */
     private final Map<Integer, Long> unstored = new ConcurrentHashMap<>();
 
-    /** {@code site} has the node's options. */
+    /** {@code site} is the zone and priority from the node's options. */
     LocalReplicas(
         final int memberId, final Site site, final ReplicaManager manager, final ReplicaImports imports,
         final Runnable wake)
@@ -160,7 +160,10 @@ final class LocalReplicas implements Replicas
         return busy.containsKey(id);
     }
 
-    /** Ignores the outcome, because the manager reports failures and the replica's state shows them. */
+    /**
+     * Marks a log as busy until a change completes. Ignores the outcome, because the manager reports failures and the
+     * replica's state shows them.
+     */
     void await(final int id, final CompletableFuture<Void> change)
     {
         busy.put(id, change);

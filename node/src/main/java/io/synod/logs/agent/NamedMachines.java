@@ -60,7 +60,7 @@ final class NamedMachines
                 ": register it on every member, with NodeBuilder.machineKind or as a service provider");
         }
         final ReplicatedStateMachine machine = Objects.requireNonNull(
-            kind.create(new Context(log)), () -> "the kind '" + name + "' returned no state machine");
+            kind.create(new Context(log, memberId, logs)), () -> "the kind '" + name + "' returned no state machine");
         if (builtIn.contains(name))
         {
             log.trustMachine();
@@ -99,25 +99,13 @@ final class NamedMachines
             {
                 if (log.takesPart())
                 {
-                    showAlarm(limit.alarm());
+                    log.metrics().alarms().set(AlarmKind.STATE_FULL, limit.alarm());
                     submit(last.isDone() ? limit.ownCommand() : null);
                 }
             }
             catch (final Throwable ex)
             {
                 log.fail(ex);
-            }
-        }
-
-        private void showAlarm(final String alarm)
-        {
-            if (alarm == null)
-            {
-                log.metrics().alarms().clear(AlarmKind.STATE_FULL);
-            }
-            else
-            {
-                log.metrics().alarms().raise(AlarmKind.STATE_FULL, alarm);
             }
         }
 
@@ -133,15 +121,8 @@ final class NamedMachines
         }
     }
 
-    private final class Context implements MachineContext
+    private record Context(NamedReplica log, int memberId, NamedLogs logs) implements MachineContext
     {
-        private final NamedReplica log;
-
-        Context(final NamedReplica log)
-        {
-            this.log = log;
-        }
-
         @Override
         public String logName()
         {
@@ -158,18 +139,6 @@ final class NamedMachines
         public LogOptions options()
         {
             return log.plan().options();
-        }
-
-        @Override
-        public int memberId()
-        {
-            return memberId;
-        }
-
-        @Override
-        public NamedLogs logs()
-        {
-            return logs;
         }
 
         @Override

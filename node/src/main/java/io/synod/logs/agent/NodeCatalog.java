@@ -28,7 +28,7 @@ public final class NodeCatalog implements AutoCloseable
     private static final long UPKEEP_NS = 100_000_000L;
 
     private final int memberId;
-    private final ReplicaManager host;
+    private final ReplicaManager manager;
     private final NamedMachines machines;
     private final ReplicaImports imports;
     private final LocalReplicas replicas;
@@ -40,27 +40,27 @@ public final class NodeCatalog implements AutoCloseable
     public NodeCatalog(
         final int memberId,
         final Site site,
-        final ReplicaManager host,
+        final ReplicaManager manager,
         final ClusterLogs logs,
         final Collection<MachineKind> kinds)
     {
         this.memberId = memberId;
-        this.host = host;
+        this.manager = manager;
         machines = new NamedMachines(memberId, logs, kinds);
         final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
-        imports = new ReplicaImports(host.context().node(), host.heap(), logs, id -> catalog().isDropped(id));
-        replicas = new LocalReplicas(memberId, site, host, imports, wake);
-        agent = new CatalogAgent(memberId, replicas, new LocalSalvage(memberId, host, replicas, logs), logs.link(),
+        imports = new ReplicaImports(manager.context().node(), manager.heap(), logs, id -> catalog().isDropped(id));
+        replicas = new LocalReplicas(memberId, site, manager, imports, wake);
+        agent = new CatalogAgent(memberId, replicas, new LocalSalvage(memberId, manager, replicas, logs), logs.link(),
             wake, System.nanoTime());
     }
 
     public void start()
     {
-        host.nodes().control().removeOnlyIf(agent::mayRemove);
+        manager.nodes().control().removeOnlyIf(agent::mayRemove);
         imports.deleteIncomplete();
-        host.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
+        manager.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
         check = new ReplicaCheck(memberId, replicas);
         thread.start();
     }
@@ -71,14 +71,14 @@ public final class NodeCatalog implements AutoCloseable
         return agent.catalog();
     }
 
-    /** For the survey's thread, after {@link #start}. */
+    /** Compares this node's replicas with the catalog. For the observer thread, after {@link #start}. */
     public LogSurvey.CatalogView view(final long nowNs)
     {
-        final NamedReplica own = host.log(Catalog.ID);
+        final NamedReplica own = manager.log(Catalog.ID);
         final boolean isOpen = own != null && own.fault() == null;
         // Read this before the catalog's copy, which is then at least as new, or empty if the replica was reopened.
         final boolean hasCaughtUp =
-            isOpen && own.metrics().get(Metric.CAUGHT_UP) == 1 && host.nodes().get(Metric.CAUGHT_UP) == 1;
+            isOpen && own.metrics().get(Metric.CAUGHT_UP) == 1 && manager.nodes().get(Metric.CAUGHT_UP) == 1;
         final Catalog catalog = catalog();
         final boolean isCurrent = hasCaughtUp && catalog.entry(Catalog.ID).actual().epoch() > 0;
         final ReplicaCheck.Result result =
@@ -93,7 +93,7 @@ public final class NodeCatalog implements AutoCloseable
     private LogSurvey.Listed listed(final CatalogEntry entry)
     {
         final boolean isMissing = entry.actual().voters() != MemberSet.EMPTY &&
-            MemberSet.contains(entry.wanted().voters(), memberId) && host.log(entry.id()) == null;
+            MemberSet.contains(entry.wanted().voters(), memberId) && manager.log(entry.id()) == null;
         return new LogSurvey.Listed(entry.name(), entry.isSettled(), isMissing);
     }
 
@@ -120,7 +120,7 @@ public final class NodeCatalog implements AutoCloseable
         {
             if (!isClosed)
             {
-                host.stopNode(ex);
+                manager.context().nodeFaults().accept(ex);
             }
         }
     }

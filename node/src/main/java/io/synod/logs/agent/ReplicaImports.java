@@ -2,11 +2,8 @@
 package io.synod.logs.agent;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,9 +36,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.support.Daemon;
 
 /**
- * Writes the directories of founders whose log starts from a backup ({@link ImportSource}), one at a time, on a thread
- * that exists only meanwhile. A directory is written under {@code logs/restoring}, and renamed when it is complete. So
- * after a crash a founder has either the whole backup or no directory, and then it starts over.
+ * Writes the directory of a founder (an initial replica) whose log starts from a backup ({@link ImportSource}). Imports
+ * run one at a time, on a thread that exits when idle. A directory is written under {@code logs/restoring}, and renamed
+ * when it is complete. So after a crash a founder has either the whole backup, or no directory and starts over.
  */
 final class ReplicaImports implements AutoCloseable
 {
@@ -147,11 +144,7 @@ final class ReplicaImports implements AutoCloseable
             staged.of(plan.id()), NamedConfig.journal(node.journal(), node.replica().limits(), plan.id()),
             source.through(), () -> staged.write(plan));
         checkHeap(plan, backup);
-        Files.move(staged.of(plan.id()), directory, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel parent = FileChannel.open(directory.getParent(), StandardOpenOption.READ))
-        {
-            parent.force(true);
-        }
+        directories.rename(staged.of(plan.id()), directory);
         deleteIncomplete();
     }
 
@@ -159,7 +152,7 @@ final class ReplicaImports implements AutoCloseable
         throws IOException, InterruptedException, ExecutionException
     {
         final String name = ImportSource.uploadName(log);
-        final long timeoutS = UploadChannel.PATIENCE.toSeconds();
+        final long timeoutS = UploadChannel.TIMEOUT.toSeconds();
         try
         {
             if (source.is(logs.find(name).get(timeoutS, TimeUnit.SECONDS)))
@@ -191,7 +184,8 @@ final class ReplicaImports implements AutoCloseable
     }
 
     /**
-     * A store needs more heap than the size of its snapshot, and an exhausted heap stops the node with all its logs.
+     * Rejects a store whose snapshot exceeds the free heap. The store would need even more, and an exhausted heap stops
+     * the node with all its logs.
      */
     private void checkHeap(final LogPlan plan, final BackupSummary backup) throws IOException
     {

@@ -8,7 +8,6 @@ import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 import io.synod.OrderedLog;
@@ -18,7 +17,7 @@ import io.synod.Subscription;
 final class UploadChannel implements ReadableByteChannel
 {
     /** How long the upload may be unavailable. */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int COMMANDS_PER_POLL = 16;
@@ -35,13 +34,10 @@ final class UploadChannel implements ReadableByteChannel
         this.isCancelled = isCancelled;
         remaining = length;
         subscription = upload.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, bytes) ->
-            onCommand(buffer, offset, bytes));
-    }
-
-    private void onCommand(final DirectBuffer buffer, final int offset, final int length)
-    {
-        received.putBytes(limit, buffer, offset, length);
-        limit += length;
+        {
+            received.putBytes(limit, buffer, offset, bytes);
+            limit += bytes;
+        });
     }
 
     @Override
@@ -73,7 +69,7 @@ final class UploadChannel implements ReadableByteChannel
             {
                 throw new IOException("the restore was cancelled");
             }
-            if (System.nanoTime() - startNs >= PATIENCE.toNanos())
+            if (System.nanoTime() - startNs >= TIMEOUT.toNanos())
             {
                 throw new IOException("the uploaded backup is incomplete or unavailable: run 'synod doctor', and " +
                     "repeat the restore");

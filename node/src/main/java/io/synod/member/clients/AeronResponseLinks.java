@@ -8,11 +8,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongUnaryOperator;
 
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
+import io.synod.feed.FeedTable;
 import io.synod.feed.TimeSearch;
 import io.synod.member.config.MemberConfig;
+import io.synod.retention.BackupSender;
 import io.synod.server.Feeds;
 import io.synod.server.LogScope;
 import io.synod.server.NodeClients;
@@ -37,29 +37,11 @@ import io.synod.transport.client.RequestInbox;
  */
 public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
 {
-    /**
-     * A message to the feeder thread.
-     *
-     * @param outbox   the client's outbox; null if nothing is to be sent.
-     * @param from     the first sequence of a subscription, the slot that a backup must reach, or the byte limit of a
-     *                 {@link Kind#CREDIT}.
-     * @param commands for {@link Kind#FORGET}, the stream that the feeder must hand back.
-     */
-    public record Order(
-        Kind kind,
-        long connectionId,
-        CommandsEncoder outbox,
-        long id,
-        long from,
-        long bytesPerSecond,
-        ReplyStreams.Shared commands)
+    /** A task for the feeder thread. */
+    @FunctionalInterface
+    public interface Order
     {
-    }
-
-    /** What the feeder must do. */
-    public enum Kind
-    {
-        SUBSCRIBE, CREDIT, UNSUBSCRIBE, BACK_UP, FORGET
+        void run(FeedTable feeds, BackupSender backups);
     }
 
     /** The streams of one connection. */
@@ -83,7 +65,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         }
     }
 
-    /** A version of the peer schema. */
+    /** The first version of the protocol between members in which sessions have owners. */
     private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
     private final ClientIngress ingress;
@@ -97,7 +79,6 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     private final NodeClients clients;
     private final LogScope scope;
     private Runnable onClose = () -> {};
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final List<ReplyStreams.Shared> leaving = new ArrayList<>();
     /** Polled only by the feeder thread. */
     public final Queue<Order> orders = new ConcurrentLinkedQueue<>();
@@ -105,8 +86,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     public final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
     /** The feeder thread, which sleeps while it has no orders and nothing to send. */
     public final Sleeper feeder;
-    /** Streams that the feeder no longer uses: one for each {@link Kind#FORGET}. */
-    public final Queue<ReplyStreams.Shared> forgotten = new ConcurrentLinkedQueue<>();
+    /** The command streams that the feeder has handed back. */
+    private final Queue<ReplyStreams.Shared> forgotten = new ConcurrentLinkedQueue<>();
     public final Audit audit;
 
     public AeronResponseLinks(final MemberWiring wiring, final MemberConfig member)
@@ -130,7 +111,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     {
         return config.keys().isEmpty() ? inbox : new RightsCheck(inbox, scope, this::sender,
             new RightsCheck.Owners(this::ownerOf, sessionOwners), authorizer,
-            line -> audit.orders.write(line, clock.nanoTime()), line -> audit.refusals.write(line, clock.nanoTime()));
+            line -> audit.orders.write(line, System.nanoTime()), line -> audit.refusals.write(line, System.nanoTime()));
     }
 
     private Sender sender()
@@ -160,8 +141,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     /**
-     * While clients without credentials are allowed, they claim no names: they will need the same names later, with
-     * credentials.
+     * The sender, as the owner of named subscriptions. While clients without credentials are allowed, they own nothing,
+     * because they will need the same names later, with credentials.
      */
     public Claimant claimant()
     {
@@ -251,8 +232,14 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     {
         if (link.commands != null)
         {
-            leaving.add(link.commands);
-            order(new Order(Kind.FORGET, connectionId, null, 0, 0, 0, link.commands));
+            final ReplyStreams.Shared stream = link.commands;
+            leaving.add(stream);
+            order((feeds, backups) ->
+            {
+                feeds.forget(connectionId);
+                backups.forget(connectionId);
+                forgotten.add(stream);
+            });
             link.commands = null;
         }
     }
@@ -263,7 +250,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         final CommandsEncoder outbox = commandsOutbox(connectionId);
         if (outbox != null)
         {
-            order(new Order(Kind.SUBSCRIBE, connectionId, outbox, subscriptionId, fromSequence, 0, null));
+            order((feeds, backups) -> feeds.subscribe(connectionId, outbox, subscriptionId, fromSequence));
         }
     }
 
@@ -272,7 +259,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     {
         if (isNamedLog())
         {
-            order(new Order(Kind.CREDIT, connectionId, null, subscriptionId, byteLimit, 0, null));
+            order((feeds, backups) -> feeds.credit(connectionId, subscriptionId, byteLimit));
         }
     }
 
@@ -289,7 +276,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         final CommandsEncoder outbox = commandsOutbox(connectionId);
         if (outbox != null)
         {
-            order(new Order(Kind.BACK_UP, connectionId, outbox, backupId, leastSlot, bytesPerSecond, null));
+            order((feeds, backups) -> backups.start(connectionId, outbox, backupId, leastSlot, bytesPerSecond));
         }
     }
 
@@ -321,7 +308,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     @Override
     public void unsubscribe(final long connectionId, final long subscriptionId)
     {
-        order(new Order(Kind.UNSUBSCRIBE, connectionId, null, subscriptionId, 0, 0, null));
+        order((feeds, backups) -> feeds.unsubscribe(connectionId, subscriptionId));
     }
 
     /** Closes the streams that the feeder has given back. */

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Queues audit lines for administrative requests and denials. The thread that serves clients writes them, because it
- * must not block on a logger, and the logging thread reads them.
+ * Queues audit lines for administrative requests and denials. The thread that serves clients must not block on a
+ * logger, so it adds lines here, and the logging thread reads them.
  */
 public final class Audit
 {
@@ -18,7 +18,7 @@ public final class Audit
     /** Equal lines are suppressed for this long, because clients retry requests. */
     private static final long SAME_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Separate from denials, so that no client can crowd these lines out. */
+    /** The lines for administrative requests. They are separate from denials, so no client can crowd them out. */
     final Lines orders = new Lines();
     public final Lines refusals = new Lines();
     private final AtomicLong dropped = new AtomicLong();

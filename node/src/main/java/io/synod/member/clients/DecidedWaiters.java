@@ -27,7 +27,7 @@ public final class DecidedWaiters
 
     static final class Waiter
     {
-        /** Null while it does not wait. */
+        /** Null while no thread waits. */
         private volatile Thread thread;
         private volatile boolean isRemoved;
         private boolean isAdded;
@@ -44,8 +44,8 @@ public final class DecidedWaiters
     }
 
     /**
-     * Called by the replica thread in every iteration, with the slot that it has published. It needs no memory fence:
-     * the next call sees a thread that this one misses.
+     * Called by the replica thread in every iteration, with the slot that it has published. No memory barrier is
+     * needed: if this call misses a waiting thread, the next call sees it.
      */
     public void onStep(final long publishedThrough)
     {
@@ -116,7 +116,7 @@ public final class DecidedWaiters
         }
     }
 
-    /** A fault has stopped the node, so nothing more will be decided. */
+    /** Called when a fault has stopped the node, so that nothing more will be decided. */
     public void onFault(final Throwable cause)
     {
         fault = cause;

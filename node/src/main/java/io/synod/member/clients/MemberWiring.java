@@ -10,7 +10,7 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Connects a member to the node that hosts it.
+ * Connects a member to the node that runs it.
  *
  * @param peers      receives the frames for other members.
  * @param syncer     woken when there are records to sync.

@@ -4,9 +4,6 @@ package io.synod.member.clients;
 import java.util.HashMap;
 import java.util.Map;
 
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
-
 import io.synod.transport.aeron.ResponseLink;
 
 /**
@@ -44,7 +41,6 @@ final class ReplyStreams
     private final Opener opener;
     private final int termLength;
     private final Map<String, Shared> byKey = new HashMap<>();
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
 
     ReplyStreams(final Opener opener, final int termLength)
     {
@@ -57,7 +53,7 @@ final class ReplyStreams
     {
         final String key = owner + " " + streamId + " " + channel;
         Shared shared = byKey.get(key);
-        final long nowNs = clock.nanoTime();
+        final long nowNs = System.nanoTime();
         if (shared == null || shared.stream.isFailed() && nowNs - shared.openedNs >= REOPEN_AFTER_NS)
         {
             final ResponseLink stream = opener.open(channel, streamId, termLength);
@@ -81,7 +77,7 @@ final class ReplyStreams
         {
             return null;
         }
-        final Shared alone = new Shared("", stream, clock.nanoTime());
+        final Shared alone = new Shared("", stream, System.nanoTime());
         alone.connections++;
         return alone;
     }

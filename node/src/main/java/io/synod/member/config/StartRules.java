@@ -11,14 +11,9 @@ package io.synod.member.config;
  */
 public record StartRules(boolean isJoining, boolean autoReplace, boolean startsByMajority, long listenNs)
 {
-    /** Running members send many messages in this time, even if Aeron has to connect them first. */
+    /** Running members send many messages within this time, even if Aeron has to connect them first. */
     private static final long LISTEN_NS = 500_000_000L;
 
     /** All members form the cluster together, and only an operator can replace one. */
     public static final StartRules DEFAULT = new StartRules(false, false, false, LISTEN_NS);
-
-    public StartRules withMajority(final boolean isEnough)
-    {
-        return new StartRules(isJoining, autoReplace, isEnough, listenNs);
-    }
 }

@@ -4,7 +4,7 @@ package io.synod.member.membership;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** Tracks the nodes that apply to be admitted or to change their address. They repeat their application. */
+/** Tracks the nodes that apply, repeatedly, to be admitted or to change their address. */
 final class Applicants
 {
     /** An applicant that has been silent for this long is gone. */
@@ -15,7 +15,7 @@ final class Applicants
     private final long[] heardNs = new long[Long.SIZE];
     private final long[] sinceNs = new long[Long.SIZE];
 
-    void hear(final int id, final long digest, final String address, final long nowNs)
+    void onApplication(final int id, final long digest, final String address, final long nowNs)
     {
         if (!isThere(id, nowNs) || digests[id] != digest)
         {

@@ -49,7 +49,7 @@ public final class ChecksummedText
         }
     }
 
-    /** Whether the last line has the checksum of those before it. */
+    /** Whether the last line has the checksum of the other lines. */
     public static boolean isSealed(final List<String> lines)
     {
         final int last = lines.size() - 1;

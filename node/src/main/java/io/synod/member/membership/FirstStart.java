@@ -10,7 +10,7 @@ import io.synod.quorum.Group;
 /**
  * Starts a member that has an empty directory and no {@code --join}. Normally it forms the cluster with the others. If
  * they formed the cluster without it, it applies for admission. If the cluster knows it by a lost directory, it stops,
- * or with {@code autoReplace} applies to replace its old self.
+ * or with {@code autoReplace} applies to replace its previous incarnation.
  */
 public final class FirstStart implements StartupPhase
 {
@@ -89,7 +89,7 @@ public final class FirstStart implements StartupPhase
         }
     }
 
-    /** The cluster does not know this directory: this member lost its old one, or was absent at formation. */
+    /** Handles a cluster that knows another directory: this member lost its old one, or was absent at formation. */
     private void takePlace(final int from, final long digest)
     {
         if (digest == MembersFile.NOT_MET)

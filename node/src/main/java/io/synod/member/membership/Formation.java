@@ -29,7 +29,7 @@ public final class Formation implements StartupPhase
     private static final long HELLO_INTERVAL_NS = 50_000_000L;
 
     /** How long a majority waits for the rest, and how long a hello stays valid. */
-    private static final long PATIENCE_NS = 3_000_000_000L;
+    private static final long MAJORITY_WAIT_NS = 3_000_000_000L;
 
     private final int memberId;
     private final long peers;
@@ -38,7 +38,7 @@ public final class Formation implements StartupPhase
     private final HelloSender sender;
     private final MemberAddresses addresses;
     private final long[] digests;
-    private final long[][] tables = new long[PeerIdentity.DIGESTS_LENGTH][];
+    private final long[][] digestsKnownBy = new long[PeerIdentity.DIGESTS_LENGTH][];
     private final long[] heardNs = new long[PeerIdentity.DIGESTS_LENGTH];
     private final StartRules rules;
     private boolean isFormed;
@@ -158,7 +158,7 @@ public final class Formation implements StartupPhase
         final int from,
         final long incarnationDigest,
         final boolean wantsAnswer,
-        final long itsOrigin,
+        final long peerOrigin,
         final long[] known)
     {
         // Two members that wait for a third would otherwise reply to each other's replies endlessly.
@@ -170,7 +170,7 @@ public final class Formation implements StartupPhase
         {
             return;
         }
-        refuseOtherOrigin(from, itsOrigin);
+        refuseOtherOrigin(from, peerOrigin);
         if (!wantsAnswer && known[memberId] == digests[memberId])
         {
             adopt(known);
@@ -178,18 +178,18 @@ public final class Formation implements StartupPhase
         }
         digests[from] = incarnationDigest;
         heardNs[from] = nowNs;
-        tables[from] = known.clone();
+        digestsKnownBy[from] = known.clone();
     }
 
     /**
-     * Members must start with the same log. One with fewer decided slots than the others could become the leader and
-     * fill those slots with different entries.
+     * Members must start with the same log. A member with fewer decided slots than the others could become the leader
+     * and fill those slots with different entries.
      */
-    private void refuseOtherOrigin(final int from, final long itsOrigin)
+    private void refuseOtherOrigin(final int from, final long peerOrigin)
     {
-        if (itsOrigin != restored.origin())
+        if (peerOrigin != restored.origin())
         {
-            final String found = itsOrigin == 0 ?
+            final String found = peerOrigin == 0 ?
                 "this member was restored from a backup, but member " + from + " was not" :
                 "member " + from + " was restored from a backup, but this member was " +
                     (restored.origin() == 0 ? "not" : "restored from another backup, to another command, or by " +
@@ -240,8 +240,8 @@ public final class Formation implements StartupPhase
             isWaiting = true;
             waitingNs = nowNs;
         }
-        final long patienceNs = isAlone() ? rules.listenNs() : absent == 0 ? 0 : PATIENCE_NS;
-        if (nowNs - waitingNs >= patienceNs)
+        final long waitNs = isAlone() ? rules.listenNs() : absent == 0 ? 0 : MAJORITY_WAIT_NS;
+        if (nowNs - waitingNs >= waitNs)
         {
             for (int id = MemberSet.first(absent); id != MemberSet.NOBODY; id = MemberSet.next(absent, id))
             {
@@ -259,7 +259,7 @@ public final class Formation implements StartupPhase
         long absent = missing();
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            if (nowNs - heardNs[peer] >= PATIENCE_NS)
+            if (nowNs - heardNs[peer] >= MAJORITY_WAIT_NS)
             {
                 absent = MemberSet.with(absent, peer);
             }
@@ -274,7 +274,7 @@ public final class Formation implements StartupPhase
         {
             for (int id = MemberSet.first(present); id != MemberSet.NOBODY; id = MemberSet.next(present, id))
             {
-                if (tables[by] != null && tables[by][id] != 0 && tables[by][id] != digests[id])
+                if (digestsKnownBy[by] != null && digestsKnownBy[by][id] != 0 && digestsKnownBy[by][id] != digests[id])
                 {
                     return true;
                 }

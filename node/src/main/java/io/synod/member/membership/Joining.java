@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.membership;
 
+import java.util.function.IntPredicate;
+
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.ConfigException;
@@ -13,29 +15,23 @@ import io.synod.quorum.Group;
  */
 public final class Joining implements StartupPhase
 {
-    @FunctionalInterface
-    public interface AdmissionRequester
-    {
-        boolean sendApplication(int to);
-    }
-
     private static final long INTERVAL_NS = 200_000_000L;
 
     private final int memberId;
     private final long ownDigest;
     private final long peers;
     private final MembershipFile file;
-    private final AdmissionRequester requester;
+    private final IntPredicate requester;
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
-    /** Resumes from the file, if it exists. {@code memberId} is the id that this member has or applies for. */
+    /** Resumes from the file, if it exists. {@code requester} sends an application to a peer, or returns false. */
     public Joining(
         final int memberId,
         final long peers,
         final long ownDigest,
         final MembershipFile file,
-        final AdmissionRequester requester)
+        final IntPredicate requester)
     {
         this.memberId = memberId;
         this.ownDigest = ownDigest;
@@ -61,7 +57,7 @@ public final class Joining implements StartupPhase
         int sent = 0;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            sent += requester.sendApplication(peer) ? 1 : 0;
+            sent += requester.test(peer) ? 1 : 0;
         }
         return sent;
     }

@@ -2,8 +2,6 @@
 package io.synod.member.membership;
 
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.MembershipDescriptor;
@@ -24,24 +22,16 @@ public record KnownMembers(DirectBuffer description, long fromSlot, long formati
     static KnownMembers first(
         final int epoch, final long[] digests, final MemberAddresses addresses, final long formation)
     {
-        long voters = MemberSet.EMPTY;
+        final MemberTable table = new MemberTable();
         for (int id = 0; id < digests.length; id++)
         {
             if (digests[id] != 0)
             {
-                voters = MemberSet.with(voters, id);
+                table.set(id, digests[id], addresses.contains(id) ? addresses.address(id).endpoint() : "");
+                table.vote(id);
             }
         }
-        final Quorum quorum = Quorum.majority(MemberSet.size(voters));
-        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        int length = MembershipDescriptor.putHeader(
-            buffer, 0, epoch, quorum.phase1(), quorum.phase2(), voters, MemberSet.EMPTY);
-        for (int id = MemberSet.first(voters); id != MemberSet.NOBODY; id = MemberSet.next(voters, id))
-        {
-            final String address = addresses.contains(id) ? addresses.address(id).endpoint() : "";
-            length += MembershipDescriptor.putMember(buffer, length, digests[id], address);
-        }
-        return new KnownMembers(new UnsafeBuffer(buffer.byteArray(), 0, length), 0, formation);
+        return new KnownMembers(table.describe(epoch, Quorum.majority(MemberSet.size(table.voters()))), 0, formation);
     }
 
     public Group newGroup()

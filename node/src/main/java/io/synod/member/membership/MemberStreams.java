@@ -12,8 +12,8 @@ import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.client.ClusterMembers;
 
 /**
- * Keeps streams open to the current members, and looks for the members that do not hear from this one. A named log uses
- * the streams of log 0, and neither opens nor closes any.
+ * Keeps streams open to the current members, and tries other addresses for members that do not hear this one. A named
+ * log uses the streams of log 0, and neither opens nor closes any.
  */
 final class MemberStreams
 {
@@ -29,8 +29,8 @@ final class MemberStreams
     private MemberTable table;
     private ClusterMembers members;
     private int followedEpoch;
-    private long tried;
-    private long strangers;
+    private long searches;
+    private long nonMembers;
 
     MemberStreams(final MemberConfig config, final ReplicaView view, final PeerChannels peers)
     {
@@ -87,13 +87,11 @@ final class MemberStreams
         }
     }
 
-    /**
-     * Resolves again the addresses of members that do not hear from this one, because their host names may have moved.
-     */
+    /** Resolves the addresses of members that do not hear this one again, because their hosts may have moved. */
     void findPeers()
     {
-        tried++;
-        final boolean isSoughtElsewhere = group.epoch() != 1 && tried % INTERVALS_PER_ADDRESS == 0;
+        searches++;
+        final boolean isSoughtElsewhere = group.epoch() != 1 && searches % INTERVALS_PER_ADDRESS == 0;
         final long others = ownsStreams ? group.peersOf(memberId) : MemberSet.EMPTY;
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
@@ -111,7 +109,7 @@ final class MemberStreams
     /** Alternates between a member's address in the log and its configured address, because either may be obsolete. */
     private void openInTurn(final int id)
     {
-        final boolean isByLog = tried % (2 * INTERVALS_PER_ADDRESS) == 0;
+        final boolean isByLog = searches % (2 * INTERVALS_PER_ADDRESS) == 0;
         if (!table.address(id).isEmpty() && (isByLog || !configured.contains(id)))
         {
             openAsInLog(id);
@@ -123,19 +121,19 @@ final class MemberStreams
     }
 
     /** Opens a stream to a non-member that has sent an application. */
-    void openToStranger(final int id, final String address)
+    void openToNonMember(final int id, final String address)
     {
         if (ownsStreams)
         {
-            strangers = MemberSet.with(strangers, id);
+            nonMembers = MemberSet.with(nonMembers, id);
             peers.open(MemberAddresses.parse(id + "=" + address).address(id));
         }
     }
 
     /** Closes the streams to silent non-members. Nodes that have since become members keep theirs. */
-    void closeToStrangers(final IntPredicate isSilent)
+    void closeToNonMembers(final IntPredicate isSilent)
     {
-        for (int id = MemberSet.first(strangers); id != MemberSet.NOBODY; id = MemberSet.next(strangers, id))
+        for (int id = MemberSet.first(nonMembers); id != MemberSet.NOBODY; id = MemberSet.next(nonMembers, id))
         {
             final boolean isKnown = MemberSet.contains(group.known(), id);
             if (!isKnown && isSilent.test(id))
@@ -144,15 +142,12 @@ final class MemberStreams
             }
             if (isKnown || isSilent.test(id))
             {
-                strangers = MemberSet.without(strangers, id);
+                nonMembers = MemberSet.without(nonMembers, id);
             }
         }
     }
 
-    /**
-     * Whether a member hears from this one. Receiving its messages does not prove that the address used here is
-     * correct.
-     */
+    /** Whether a member hears this one. Receiving its messages does not prove that its address here is correct. */
     boolean isReached(final int id)
     {
         return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiFunction;
 
 import io.synod.journal.StorageFault;
 import io.synod.transport.PeerIdentity;
@@ -36,11 +35,22 @@ public record MembersFile(Path directory)
     /** The digests by member id, 0 where there is no member; null if the cluster has not formed. */
     public long[] read()
     {
-        return read(directory.resolve(NAME), MembersFile::parse);
+        final List<String> lines = readLines(directory.resolve(NAME), HEAD, 0);
+        if (lines == null)
+        {
+            return null;
+        }
+        final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
+        for (final String line : lines)
+        {
+            final int space = line.indexOf(' ');
+            digests[Integer.parseInt(line.substring(0, space))] = Long.parseUnsignedLong(line.substring(space + 1), 16);
+        }
+        return digests;
     }
 
-    /** Parses the lines of a file; null if it does not exist. */
-    static <T> T read(final Path path, final BiFunction<Path, List<String>, T> parser)
+    /** Returns a file's lines between head and checksum, at least {@code minLines}; null if there is no file. */
+    static List<String> readLines(final Path path, final String head, final int minLines)
     {
         if (!Files.exists(path))
         {
@@ -48,29 +58,20 @@ public record MembersFile(Path directory)
         }
         try
         {
-            return parser.apply(path, Files.readAllLines(path, StandardCharsets.US_ASCII));
+            final List<String> lines = Files.readAllLines(path, StandardCharsets.US_ASCII);
+            if (lines.size() >= minLines + 2 && head.equals(lines.get(0)) && ChecksummedText.isSealed(lines))
+            {
+                return lines.subList(1, lines.size() - 1);
+            }
+            final StorageFault fault =
+                new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
+            // An unreadable file with a valid checksum is not damaged: another release wrote it.
+            throw ChecksummedText.isSealed(lines) ? fault : fault.asDamage();
         }
         catch (final IOException ex)
         {
             throw new StorageFault(path.toString(), StorageFault.NO_POSITION, "cannot be read: " + ex, ex);
         }
-    }
-
-    private static long[] parse(final Path path, final List<String> lines)
-    {
-        final int last = lines.size() - 1;
-        if (last < 1 || !HEAD.equals(lines.get(0)) || !ChecksummedText.isSealed(lines))
-        {
-            throw unreadable(path, lines);
-        }
-        final long[] digests = new long[PeerIdentity.DIGESTS_LENGTH];
-        for (final String line : lines.subList(1, last))
-        {
-            final int space = line.indexOf(' ');
-            digests[Integer.parseInt(line.substring(0, space))] =
-                Long.parseUnsignedLong(line.substring(space + 1), 16);
-        }
-        return digests;
     }
 
     /** Writes digests as {@link #read} returns them, atomically: after a crash the file is complete or missing. */
@@ -92,14 +93,6 @@ public record MembersFile(Path directory)
         {
             throw notWritten(directory, NAME, ex);
         }
-    }
-
-    /** An unreadable file with a valid checksum is not damaged: another release wrote it. */
-    static StorageFault unreadable(final Path path, final List<String> lines)
-    {
-        final StorageFault fault =
-            new StorageFault(path.toString(), "is damaged, or from an incompatible release: replace the member.");
-        return ChecksummedText.isSealed(lines) ? fault : fault.asDamage();
     }
 
     static StorageFault notWritten(final Path directory, final String name, final IOException reason)

@@ -37,20 +37,16 @@ public record MembershipFile(Path directory)
     /** Returns null if the initial membership is still in effect. */
     KnownMembers read()
     {
-        return MembersFile.read(directory.resolve(NAME), MembershipFile::parse);
+        final List<String> lines = MembersFile.readLines(directory.resolve(NAME), HEAD, 3);
+        return lines == null ? null : parse(lines);
     }
 
-    private static KnownMembers parse(final Path path, final List<String> lines)
+    private static KnownMembers parse(final List<String> lines)
     {
-        final int last = lines.size() - 1;
-        if (last < 4 || !HEAD.equals(lines.get(0)) || !ChecksummedText.isSealed(lines))
-        {
-            throw MembersFile.unreadable(path, lines);
-        }
-        final long formation = Long.parseUnsignedLong(lines.get(1).substring("formation ".length()), 16);
-        final String[] numbers = lines.get(2).split(" ", -1);
+        final long formation = Long.parseUnsignedLong(lines.get(0).substring("formation ".length()), 16);
+        final String[] numbers = lines.get(1).split(" ", -1);
         final MemberTable table = new MemberTable();
-        for (final String line : lines.subList(3, last))
+        for (final String line : lines.subList(2, lines.size()))
         {
             final String[] words = line.split(" ", 5);
             final int id = Integer.parseInt(words[0]);
@@ -72,7 +68,7 @@ public record MembershipFile(Path directory)
             table.describe(Integer.parseInt(numbers[1]), quorum), Long.parseLong(numbers[3]), formation);
     }
 
-    /** For a member's first startup, which cannot continue without the file. */
+    /** Writes the file or throws. For a member's first startup, which cannot continue without the file. */
     void write(final KnownMembers members)
     {
         final IOException refused = tryWrite(members);
@@ -83,8 +79,8 @@ public record MembershipFile(Path directory)
     }
 
     /**
-     * For a running member. Its log has the membership too, so it can keep the old file until there is space for the
-     * new one. Returns the write error, or null on success.
+     * Returns the write error, or null on success. For a running member, whose log has the membership too, so that it
+     * can keep the old file until there is space for the new one.
      */
     IOException tryWrite(final KnownMembers members)
     {

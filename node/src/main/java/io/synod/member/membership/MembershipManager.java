@@ -48,8 +48,8 @@ public final class MembershipManager implements Admissions, HelloInbox
     private static final long LOST_NS = 5 * INTERVAL_NS;
 
     /** A removed member that hears from no voter stops after this time; sooner if a peer has confirmed the removal. */
-    private static final long LONELY_NS = 60_000_000_000L;
-    private static final long DISMISSED_NS = 5 * INTERVAL_NS;
+    private static final long UNCONFIRMED_REMOVAL_NS = 60_000_000_000L;
+    private static final long CONFIRMED_REMOVAL_NS = 5 * INTERVAL_NS;
 
     /** The retry interval for the file. A disk may stay full for a long time, and each attempt blocks. */
     private static final long REWRITE_NS = 1_000_000_000L;
@@ -65,17 +65,17 @@ public final class MembershipManager implements Admissions, HelloInbox
     private final Formation.HelloSender hellos;
     private final MembershipFile file;
     private final long formation;
-    private final long patienceNs;
+    private final long leaderTimeoutNs;
     private final int windowSlots;
     private final BooleanSupplier hasOlderMember;
     /** The members, even silent ones, whose release does not support membership changes. */
-    private final LongSupplier oldSpeakers;
+    private final LongSupplier firstVersionMembers;
     private final Applicants applicants = new Applicants();
     private final MemberStreams streams;
     private int seenEpoch;
     private long seenNs;
     private final Consumer<Throwable> reports;
-    private final Membership begun;
+    private final Membership initial;
     private int writtenEpoch;
     /** When to retry after the file could not be written. */
     private long writableNs = Long.MIN_VALUE;
@@ -91,40 +91,40 @@ public final class MembershipManager implements Admissions, HelloInbox
         final MemberConfig config,
         final Replica replica,
         final PeerChannels peers,
-        final BootstrapSenders strangers,
-        final KnownMembers begun,
+        final BootstrapSenders senders,
+        final KnownMembers initial,
         final BooleanSupplier hasOlderMember,
-        final LongSupplier oldSpeakers,
+        final LongSupplier firstVersionMembers,
         final Consumer<Throwable> reports)
     {
         this.reports = reports;
-        this.oldSpeakers = oldSpeakers;
+        this.firstVersionMembers = firstVersionMembers;
         this.hasOlderMember = hasOlderMember;
-        hellos = strangers.hellos();
-        patienceNs = config.replica().timing().leaderTimeoutNs();
+        hellos = senders.hellos();
+        leaderTimeoutNs = config.replica().timing().leaderTimeoutNs();
         windowSlots = config.replica().limits().windowSlots();
         memberId = config.memberId();
         isNamed = config.isNamed();
         configured = config.members().toString();
         ownAddress = config.members().address(memberId).endpoint();
         this.replica = replica;
-        sender = strangers.admissions();
+        sender = senders.admissions();
         view = replica.view();
         group = view.group();
-        formation = begun.formation();
+        formation = initial.formation();
         file = new MembershipFile(config.directory());
-        this.begun = Group.membershipIn(begun.description());
-        writtenEpoch = this.begun.epoch();
+        this.initial = Group.membershipIn(initial.description());
+        writtenEpoch = this.initial.epoch();
         streams = new MemberStreams(config, view, peers);
         seenEpoch = group.epoch();
     }
 
-    /** Call this before the first iteration. */
+    /** Connects the control through which other threads give orders. Call this before the first iteration. */
     public void obey(final MemberControl newControl)
     {
         control = newControl;
         control.givenPriority = group.priority(memberId, MembershipDescriptor.OWN_PRIORITY);
-        control.durable = begun;
+        control.durable = initial;
         isLeadingFirst = control.leadsFirst;
     }
 
@@ -148,7 +148,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             seenEpoch = group.epoch();
             seenNs = now;
         }
-        if (group.epoch() != streams.followedEpoch() && now - seenNs >= patienceNs)
+        if (group.epoch() != streams.followedEpoch() && now - seenNs >= leaderTimeoutNs)
         {
             // Delayed, so that a removed or replaced member can still learn of the change.
             streams.follow();
@@ -167,7 +167,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             triedNs = now;
             streams.findPeers();
-            streams.closeToStrangers(id -> !applicants.isThere(id, nowNs));
+            streams.closeToNonMembers(id -> !applicants.isThere(id, nowNs));
             announceAddress();
             promoteNext();
         }
@@ -182,7 +182,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         int count = 0;
         if (isLeadingFirst)
         {
-            // An election would first wait for two heartbeats.
+            // Campaign at once: a normal election would first wait for two heartbeats.
             isLeadingFirst = false;
             count += view.promisedBallot() == Ballot.NONE && replica.campaign() ? 1 : 0;
         }
@@ -194,7 +194,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         return count;
     }
 
-    /** A leadership transfer blocks commands until the successor has the log, so a lagging successor is skipped. */
+    /** Executes an order. A transfer to a lagging successor is skipped, because it would block commands meanwhile. */
     private void carryOut(final MemberControl.Order order)
     {
         if (replica.role() != Role.LEADER || order.epoch() != group.epoch())
@@ -224,7 +224,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             isReportedGone() || replica.role() == Role.LEADER && hasNextVoters();
         if (isChanging)
         {
-            return patienceNs;
+            return leaderTimeoutNs;
         }
         return view.isLeaderAlive() ? Replica.UNTIL_WOKEN : INTERVAL_NS;
     }
@@ -265,7 +265,8 @@ public final class MembershipManager implements Admissions, HelloInbox
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            // Named logs use the node's addresses. They apply only to silent peers, which may have removed them.
+            // Named logs use the node's addresses. They send this only to silent peers, in whose log this replica may
+            // have been removed.
             if (!isNamed || !view.isHeard(id))
             {
                 sender.sendApplication(id, ownAddress, false);
@@ -295,7 +296,8 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             isAlone &= !view.isHeard(id);
         }
-        if (isAlone && nowNs - removedNs >= (isReportedGone() ? DISMISSED_NS : LONELY_NS) && !view.checkDismissed())
+        final long waitNs = isReportedGone() ? CONFIRMED_REMOVAL_NS : UNCONFIRMED_REMOVAL_NS;
+        if (isAlone && nowNs - removedNs >= waitNs && !view.checkDismissed())
         {
             throw new ConfigException(
                 isReportedGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
@@ -334,7 +336,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             return;
         }
-        applicants.hear(from, incarnationDigest, address, nowNs);
+        applicants.onApplication(from, incarnationDigest, address, nowNs);
         if (!group.membership().isMember(from))
         {
             replyToNonMember(from);
@@ -345,7 +347,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             sender.sendAdmission(from, group.fromSlot(), formation, group.description());
             if (!streams.isReached(from) && applicants.waitedNs(from, nowNs) >= MOVED_NS)
             {
-                follow(from);
+                proposeAddress(from);
             }
         }
         else if (view.isHeard(from))
@@ -357,7 +359,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             change(new MemberOrder(MemberChange.ADMIT, from));
         }
         else if (autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS &&
-            (oldSpeakers.getAsLong() & MemberSet.without(group.membership().members(), from)) == 0)
+            (firstVersionMembers.getAsLong() & MemberSet.without(group.membership().members(), from)) == 0)
         {
             change(new MemberOrder(MemberChange.ADMIT, from));
         }
@@ -368,13 +370,13 @@ public final class MembershipManager implements Admissions, HelloInbox
     {
         if (applicants.isThere(id, nowNs) && applicants.waitedNs(id, nowNs) >= MOVED_NS)
         {
-            streams.openToStranger(id, applicants.address(id));
+            streams.openToNonMember(id, applicants.address(id));
             sender.sendAdmission(id, group.fromSlot(), formation, group.description());
         }
     }
 
     /** Proposes the new address of a member that applies from an address other than the one in the log. */
-    private void follow(final int id)
+    private void proposeAddress(final int id)
     {
         final MemberTable table = table();
         if (applicants.isThere(id, nowNs) && !applicants.address(id).equalsIgnoreCase(table.address(id)))

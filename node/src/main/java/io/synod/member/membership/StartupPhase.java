@@ -3,10 +3,11 @@ package io.synod.member.membership;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.transport.Admissions;
 import io.synod.transport.HelloInbox;
 
 /** A member's startup phase, which lasts until it knows the membership and may participate. */
-public interface StartupPhase extends HelloInbox
+public interface StartupPhase extends HelloInbox, Admissions
 {
     /** Sends the messages that are due. */
     int work(long nowNs);
@@ -24,11 +25,18 @@ public interface StartupPhase extends HelloInbox
     }
 
     /** Called when a member of a running cluster reports its membership. */
+    @Override
     default void onAdmission(final int from, final long fromSlot, final long formation, final DirectBuffer description)
     {
         // Only matters to a member that may have to apply for admission.
     }
 
-    /** The members, once {@link #isFormed} holds. */
+    @Override
+    default void onApplication(final int from, final long digest, final String address, final boolean autoReplace)
+    {
+        // Only a member that participates can admit others.
+    }
+
+    /** The members, once {@link #isFormed} is true. */
     KnownMembers members();
 }

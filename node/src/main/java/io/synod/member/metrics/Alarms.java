@@ -30,6 +30,19 @@ public final class Alarms
         raised.remove(kind);
     }
 
+    /** Raises an alarm, or clears it if the cause is null. */
+    public void set(final AlarmKind kind, final String cause)
+    {
+        if (cause == null)
+        {
+            clear(kind);
+        }
+        else
+        {
+            raise(kind, cause);
+        }
+    }
+
     public synchronized boolean isRaised(final AlarmKind kind)
     {
         return raised.containsKey(kind);

@@ -11,13 +11,13 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Measures latencies on a leader: from a command's arrival until it is decided and acknowledged, and until each peer
- * accepts an entry. It keeps one sample (a "note") per iteration that proposed anything, so the cost does not depend on
- * the number of commands.
+ * accepts an entry. It keeps one sample per iteration that proposed anything, so the cost does not depend on the number
+ * of commands.
  */
 public final class DecisionLatencies
 {
-    /** The minimum number of decided notes that are kept, for peers that are slower than the quorum. */
-    private static final int SLOW_PEER_NOTES = 15;
+    /** The minimum number of decided samples that are kept, for peers that are slower than the quorum. */
+    private static final int SLOW_PEER_SAMPLES = 15;
 
     private final MemberMetrics metrics;
     private final NanoClock clock;
@@ -25,58 +25,58 @@ public final class DecisionLatencies
     private long[] slots;
     private long[] commands;
     private long[] times;
-    /** The total number of notes made. */
-    private long notes;
-    private long decidedNotes;
+    /** The total number of samples taken. */
+    private long samples;
+    private long decidedSamples;
     /** Indexed by peer id. */
-    private final long[] acceptedNotes = new long[Long.SIZE];
+    private final long[] acceptedSamples = new long[Long.SIZE];
     private long lastSlot;
     private long lastCommands;
 
-    /** The ring of notes grows if more slots than expected are undecided. */
+    /** The ring of samples grows if more slots than expected are undecided. */
     public DecisionLatencies(final MemberMetrics metrics, final NanoClock clock, final int expectedSlots)
     {
         this.metrics = metrics;
         this.clock = clock;
-        final int capacity = BitUtil.findNextPositivePowerOfTwo(expectedSlots + SLOW_PEER_NOTES);
+        final int capacity = BitUtil.findNextPositivePowerOfTwo(expectedSlots + SLOW_PEER_SAMPLES);
         mask = capacity - 1;
         slots = new long[capacity];
         commands = new long[capacity];
         times = new long[capacity];
     }
 
-    /** Discards the notes in flight, because this member has become or stopped being the leader. */
+    /** Discards the samples in flight, because this member has become or stopped being the leader. */
     public void restart(final long proposedThrough, final long commandsTaken)
     {
         lastSlot = proposedThrough;
         lastCommands = commandsTaken;
-        decidedNotes = notes;
-        Arrays.fill(acceptedNotes, notes);
+        decidedSamples = samples;
+        Arrays.fill(acceptedSamples, samples);
     }
 
-    /** Adds a note if this iteration proposed anything. */
+    /** Adds a sample if this iteration proposed anything. */
     public void onProposed(final long proposedThrough, final long commandsTaken, final long nowNs)
     {
         if (proposedThrough > lastSlot)
         {
-            if (notes - decidedNotes + SLOW_PEER_NOTES > slots.length)
+            if (samples - decidedSamples + SLOW_PEER_SAMPLES > slots.length)
             {
                 slots = doubled(slots);
                 commands = doubled(commands);
                 times = doubled(times);
                 mask = slots.length - 1;
             }
-            final int index = (int)notes & mask;
+            final int index = (int)samples & mask;
             slots[index] = proposedThrough;
             commands[index] = commandsTaken - lastCommands;
             times[index] = nowNs;
-            notes++;
+            samples++;
             lastSlot = proposedThrough;
             lastCommands = commandsTaken;
         }
     }
 
-    /** Copies the old ring into both halves, so that each note is at its index under the new mask. */
+    /** Copies the old ring into both halves, so that each sample is at its index under the new mask. */
     private static long[] doubled(final long[] ring)
     {
         final long[] longer = Arrays.copyOf(ring, 2 * ring.length);
@@ -88,9 +88,9 @@ public final class DecisionLatencies
     public void onProgress(final long decidedThrough, final long peers, final IntToLongFunction acceptedThrough)
     {
         long nowNs = 0;
-        while (decidedNotes < notes && slots[(int)decidedNotes & mask] <= decidedThrough)
+        while (decidedSamples < samples && slots[(int)decidedSamples & mask] <= decidedThrough)
         {
-            final int index = (int)decidedNotes++ & mask;
+            final int index = (int)decidedSamples++ & mask;
             if (nowNs == 0)
             {
                 nowNs = clock.nanoTime();
@@ -102,19 +102,19 @@ public final class DecisionLatencies
         }
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            // For a peer that lags by more than the ring holds, the oldest notes have been overwritten.
-            long note = Math.max(acceptedNotes[peer], notes - slots.length);
-            final long through = note < notes ? acceptedThrough.applyAsLong(peer) : 0;
-            while (note < notes && slots[(int)note & mask] <= through)
+            // For a peer that lags by more than the ring's length, the oldest samples have been overwritten.
+            long sample = Math.max(acceptedSamples[peer], samples - slots.length);
+            final long through = sample < samples ? acceptedThrough.applyAsLong(peer) : 0;
+            while (sample < samples && slots[(int)sample & mask] <= through)
             {
                 if (nowNs == 0)
                 {
                     nowNs = clock.nanoTime();
                 }
-                metrics.roundTimes(peer).add(nowNs - times[(int)note & mask], 1);
-                note++;
+                metrics.roundTimes(peer).add(nowNs - times[(int)sample & mask], 1);
+                sample++;
             }
-            acceptedNotes[peer] = note;
+            acceptedSamples[peer] = sample;
         }
     }
 }

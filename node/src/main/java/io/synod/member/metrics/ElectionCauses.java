@@ -13,7 +13,7 @@ import io.synod.replica.RoleCause;
 /** Describes why the leader changed, as far as this member knows. Written by the replica thread. */
 public final class ElectionCauses
 {
-    private static final long KNOWN_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long NEVER_HEARD_NS = TimeUnit.DAYS.toNanos(1);
 
     private final MemberMetrics metrics;
     private Metric campaign = Metric.ELECTIONS_NO_LEADER;
@@ -44,11 +44,11 @@ public final class ElectionCauses
     {
         if (before == Role.LEADER)
         {
-            ofEnd = wordsOfEnd(replica);
+            ofEnd = describeStepDown(replica);
         }
         if (replica.role() == Role.CANDIDATE)
         {
-            ofElection = wordsOfCampaign(replica);
+            ofElection = describeCampaign(replica);
             campaign = metricOfCampaign(replica);
         }
         else if (replica.role() == Role.LEADER)
@@ -64,13 +64,13 @@ public final class ElectionCauses
         {
             if (Ballot.memberId(ballot) != replica.memberId())
             {
-                ofElection = lastLeader == Ballot.NONE ? "" : wordsOfLoss(lastLeader, replica);
+                ofElection = lastLeader == Ballot.NONE ? "" : describeLoss(lastLeader, replica);
             }
             lastLeader = ballot;
         }
     }
 
-    private static String wordsOfEnd(final Replica replica)
+    private static String describeStepDown(final Replica replica)
     {
         final ReplicaView view = replica.view();
         final boolean isOtherKnown = view.promisedBallot() > view.ledBallot();
@@ -99,18 +99,18 @@ public final class ElectionCauses
                 Metric.ELECTIONS_SILENT;
     }
 
-    private static String wordsOfCampaign(final Replica replica)
+    private static String describeCampaign(final Replica replica)
     {
         final long followed = replica.leaderBallot();
         return switch (replica.roleCause())
         {
             case HANDED_OVER -> "member " + Ballot.memberId(followed) + " has handed over to it";
             case ORDERED -> "it was asked to start an election";
-            default -> followed == Ballot.NONE ? wordsWithoutLeader(replica) : wordsOfLoss(followed, replica);
+            default -> followed == Ballot.NONE ? describeNoLeader(replica) : describeLoss(followed, replica);
         };
     }
 
-    private static String wordsWithoutLeader(final Replica replica)
+    private static String describeNoLeader(final Replica replica)
     {
         if (replica.view().ledBallot() != Ballot.NONE)
         {
@@ -120,7 +120,7 @@ public final class ElectionCauses
             "it has seen no leader since startup";
     }
 
-    private static String wordsOfLoss(final long ballot, final Replica replica)
+    private static String describeLoss(final long ballot, final Replica replica)
     {
         final int leader = Ballot.memberId(ballot);
         if (leader == replica.memberId())
@@ -135,7 +135,7 @@ public final class ElectionCauses
                 "is running but has stepped down: see its log");
         }
         final long silenceNs = view.silenceNs(leader);
-        return who + (silenceNs > KNOWN_NS ? "has not been heard" :
+        return who + (silenceNs > NEVER_HEARD_NS ? "has not been heard" :
             "has been silent for " + TimeUnit.NANOSECONDS.toMillis(silenceNs) + " ms");
     }
 }

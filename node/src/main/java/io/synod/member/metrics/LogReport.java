@@ -15,7 +15,7 @@ public final class LogReport
 {
     private final Replica replica;
     private final MappedJournal journal;
-    private final RetentionManager keeper;
+    private final RetentionManager retention;
     private final SnapshotStore store;
     private final MemberMetrics metrics;
     private final Entry entry = new Entry();
@@ -25,18 +25,18 @@ public final class LogReport
     public LogReport(
         final Replica replica,
         final MappedJournal journal,
-        final RetentionManager keeper,
+        final RetentionManager retention,
         final SnapshotStore store,
         final MemberMetrics metrics)
     {
         this.replica = replica;
         this.journal = journal;
-        this.keeper = keeper;
+        this.retention = retention;
         this.store = store;
         this.metrics = metrics;
     }
 
-    /** Readers of the log must see its new start before they see its new end. */
+    /** Call this before the decided slot is published: readers must see the log's new start before its new end. */
     public void publish()
     {
         final long firstSlot = journal.firstSlotKept();
@@ -54,9 +54,9 @@ public final class LogReport
             publishedSnapshots = snapshots;
             publish(snapshots.isEmpty() ? null : snapshots.get(0));
         }
-        metrics.set(Metric.LOG_HOLD, keeper.blocker().ordinal());
-        metrics.set(Metric.MISSED_SNAPSHOTS, keeper.missedSnapshots());
-        metrics.set(Metric.SNAPSHOT_OUTCOME, keeper.snapshotOutcome().ordinal());
+        metrics.set(Metric.LOG_HOLD, retention.blocker().ordinal());
+        metrics.set(Metric.MISSED_SNAPSHOTS, retention.missedSnapshots());
+        metrics.set(Metric.SNAPSHOT_OUTCOME, retention.snapshotOutcome().ordinal());
     }
 
     private void publish(final SnapshotInfo newest)

@@ -29,9 +29,7 @@ public final class MemberControl
         return durable;
     }
 
-    /**
-     * Returns the priority that an operator set for this member in the durable membership, or else {@code ownPriority}.
-     */
+    /** Returns this member's priority from the durable membership, or {@code ownPriority} if no operator set one. */
     public int priority(final int ownPriority)
     {
         final int given = givenPriority;

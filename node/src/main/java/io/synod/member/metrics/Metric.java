@@ -106,7 +106,7 @@ public enum Metric
         return unit;
     }
 
-    /** As in {@code synod_free_bytes}. */
+    /** The name for Prometheus, as in {@code synod_free_bytes}. */
     public String prometheusName()
     {
         return "synod_" + name().toLowerCase(Locale.ROOT).replaceFirst("_(bytes|time)$", "") + unit.suffix;

@@ -16,12 +16,12 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class InlineSync
 {
-    /** A third of the default heartbeat interval. */
+    /** An fsync is slow from this duration on, which is a third of the default heartbeat interval. */
     static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** The pause after an fsync that took {@link #SLOW_NS}. It grows with the square of the fsync's duration. */
+    /** How long the syncer takes over after a slow fsync. It grows with the square of the fsync's duration. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
-    private static final long MAX_TIMES = 1000;
+    private static final long MAX_SLOWNESS = 1000;
 
     private final BooleanSupplier tryForce;
     private final Runnable wakeSyncer;
@@ -30,7 +30,7 @@ public final class InlineSync
     private long pauseNs;
     private long pauseStartNs;
     /** Whether the last iteration left unsynced records. */
-    private boolean isLeft;
+    private boolean hasUnsynced;
 
     /** {@code tryForce} syncs the journal, or returns false if the syncer thread is already busy. */
     public InlineSync(final BooleanSupplier tryForce, final Runnable wakeSyncer, final NanoClock clock)
@@ -48,7 +48,7 @@ public final class InlineSync
     {
         if (isForced)
         {
-            isLeft = false;
+            hasUnsynced = false;
             return false;
         }
         if (needsVotes)
@@ -60,24 +60,24 @@ public final class InlineSync
         isPaused = isPaused && startNs - pauseStartNs < pauseNs;
         if (isIdle && !isPaused && tryForce.getAsBoolean())
         {
-            isLeft = false;
+            hasUnsynced = false;
             onForced(startNs, clock.nanoTime());
             return true;
         }
         // Wait one iteration before waking the syncer: with one command in flight, the next one is idle.
-        if (isLeft || isPaused)
+        if (hasUnsynced || isPaused)
         {
             wakeSyncer.run();
         }
-        isLeft = true;
+        hasUnsynced = true;
         return false;
     }
 
     private void onForced(final long startNs, final long endNs)
     {
-        final long times = Math.min(MAX_TIMES, (endNs - startNs) / SLOW_NS);
-        isPaused = times > 0;
-        pauseNs = Math.min(MAX_PAUSE_NS, times * times * PAUSE_NS);
+        final long slowness = Math.min(MAX_SLOWNESS, (endNs - startNs) / SLOW_NS);
+        isPaused = slowness > 0;
+        pauseNs = Math.min(MAX_PAUSE_NS, slowness * slowness * PAUSE_NS);
         pauseStartNs = endNs;
     }
 }

@@ -18,12 +18,10 @@ import io.synod.retention.BackupSender;
 import io.synod.retention.RetentionConfig;
 import io.synod.retention.RetentionManager;
 import io.synod.retention.SnapshotMailbox;
-import io.synod.retention.SnapshotSections;
 import io.synod.retention.SnapshotSource;
 import io.synod.retention.SnapshotThrottle;
 import io.synod.retention.SnapshotTransfer;
 import io.synod.role.Limits;
-import io.synod.session.LogState;
 import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.FrameSink;
@@ -33,7 +31,7 @@ import io.synod.transport.SnapshotEncoder;
 /** A member's snapshot files, and the state that its threads share to take, send and fetch snapshots. */
 public final class MemberSnapshots implements AutoCloseable
 {
-    /** The reserve is at most the disk size divided by this. */
+    /** The disk space reserved for a snapshot is at most the disk size divided by this. */
     private static final int RESERVE_PART = 32;
 
     private static final int SESSION_LENGTH = 32;
@@ -44,7 +42,7 @@ public final class MemberSnapshots implements AutoCloseable
     public final SnapshotStore store;
     private final SnapshotMailbox mailbox = new SnapshotMailbox();
     public final SnapshotThreads.Lane writer;
-    private final SnapshotThrottle turns;
+    private final SnapshotThrottle throttle;
     /** The last sequence that the application has released. */
     public final AtomicLong released = new AtomicLong();
 
@@ -56,18 +54,13 @@ public final class MemberSnapshots implements AutoCloseable
         store = SnapshotStore.open(
             new DiskSnapshotStorage(config.directory()), config.journal().durability() == Durability.FLUSHED);
         writer = writers.newLane(reports);
-        turns = writers.turns;
+        throttle = writers.turns;
         // DiskReport sets the reserve of a named log, once the log is long enough to be truncated.
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
 
-    public LogState newestLog()
-    {
-        return SnapshotSections.newestLog(store);
-    }
-
-    /** Creates the courier, for the thread that may block on the disk. */
-    public SnapshotTransfer newCourier(final boolean hasMachine)
+    /** Creates the sender and receiver of snapshots, for the thread that may block on the disk. */
+    public SnapshotTransfer newTransfer(final boolean hasMachine)
     {
         return new SnapshotTransfer(store, mailbox, hasMachine, reports);
     }
@@ -77,13 +70,6 @@ public final class MemberSnapshots implements AutoCloseable
     {
         return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), hasMachine,
             config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
-    }
-
-    /** Adjusts a retention to this member and its disk size. May block on the disk. */
-    public RetentionConfig fitted(
-        final RetentionConfig retention, final MappedJournal journal, final boolean hasMachine)
-    {
-        return retention.fittedTo(hasMachine, journal.segmentLength(), diskBytes());
     }
 
     /**
@@ -111,8 +97,8 @@ public final class MemberSnapshots implements AutoCloseable
         }
     }
 
-    /** Creates the log keeper, for the replica thread. */
-    public RetentionManager newKeeper(
+    /** Creates the manager, for the replica thread. */
+    public RetentionManager newRetentionManager(
         final RetentionConfig retention,
         final Replica replica,
         final MappedJournal journal,
@@ -120,13 +106,13 @@ public final class MemberSnapshots implements AutoCloseable
         final PeerIdentity identity,
         final FrameSink peers)
     {
-        final RetentionManager keeper = new RetentionManager(
+        final RetentionManager manager = new RetentionManager(
             retention,
             new RetentionManager.Parts(replica, new TruncatableJournal(journal, new Entry()), machine, store, mailbox,
                 new SnapshotEncoder(identity, peers), writer, reports),
             config.replica().timing().leaderTimeoutNs());
-        keeper.share(turns);
-        return keeper;
+        manager.share(throttle);
+        return manager;
     }
 
     /** The threads of the member must have stopped. */

@@ -2,14 +2,11 @@
 package io.synod.member.storage;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.synod.desk.DeskConfig;
 import io.synod.journal.SharedDescriptors;
-import io.synod.journal.SystemErrors;
 
 /**
  * Tracks this process's file descriptors. Each client uses one, for the socket that sends its responses. Some must be
@@ -17,7 +14,7 @@ import io.synod.journal.SystemErrors;
  */
 public final class OpenFiles
 {
-    /** For journal and snapshot files, and for sending rejections to excess clients. */
+    /** The descriptors left free for journal and snapshot files, and for sending rejections to excess clients. */
     private static final int RESERVE = 48;
 
     private static final Path LIMITS = Path.of("/proc/self/limits");
@@ -51,39 +48,17 @@ public final class OpenFiles
 
     public static Usage usage()
     {
-        return new Usage(count(), limitOf(LIMITS));
-    }
-
-    /** Whether an operation failed because there are no descriptors. */
-    static boolean isCauseOf(final String refusal)
-    {
-        return SystemErrors.isOutOfDescriptors(refusal);
+        // Null on systems other than Linux, or if no descriptor is left to list the directory.
+        final String[] open = DESCRIPTORS.toFile().list();
+        return new Usage(open == null ? 0 : open.length, limitOf(LIMITS));
     }
 
     /** Lowers {@code maxConnections} to the number of available descriptors, if needed. */
     public static DeskConfig limit(final DeskConfig desk, final Usage usage)
     {
-        final int room = Math.max(1, usage.limit() - usage.count() - RESERVE);
-        return room >= desk.maxConnections() ? desk : new DeskConfig(
-            desk.durability(), desk.sessionTimeoutNs(), room, desk.maxCommandLength(), desk.maxInFlight());
-    }
-
-    private static int count()
-    {
-        int count = 0;
-        try (DirectoryStream<Path> descriptors = Files.newDirectoryStream(DESCRIPTORS))
-        {
-            for (final Path descriptor : descriptors)
-            {
-                count += descriptor == null ? 0 : 1;
-            }
-        }
-        catch (final IOException | DirectoryIteratorException ex)
-        {
-            // Not Linux, or no descriptor is left to list the directory.
-            return count;
-        }
-        return count;
+        final int available = Math.max(1, usage.limit() - usage.count() - RESERVE);
+        return available >= desk.maxConnections() ? desk : new DeskConfig(
+            desk.durability(), desk.sessionTimeoutNs(), available, desk.maxCommandLength(), desk.maxInFlight());
     }
 
     /** Reads a line such as "Max open files            1024                 524288               files". */

@@ -7,8 +7,8 @@ import io.synod.feed.EntryReader;
 import io.synod.protocol.Entry;
 
 /**
- * The journal as a named log's applier reads it. Another thread can revoke it, so that the journal may close while the
- * state machine is still in a call, and may still use the mapped command.
+ * The journal as a named log's applier reads it. Another thread can revoke this reader, so that the journal may close
+ * while the state machine is still in a call, and may still use the mapped command.
  */
 public final class RevocableReader implements EntryReader, AutoCloseable
 {

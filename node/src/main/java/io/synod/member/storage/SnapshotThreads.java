@@ -25,7 +25,7 @@ public final class SnapshotThreads
     /** Includes the threads that are stuck in a state machine, which do not count as working. */
     static final int MAX_THREADS = 32;
 
-    private static final long PATIENCE_MS = TimeUnit.SECONDS.toMillis(5);
+    private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
 
     final SnapshotThrottle turns = new SnapshotThrottle();
     private final Daemon threads;
@@ -37,19 +37,19 @@ public final class SnapshotThreads
         threads = new Daemon("synod-snapshot-" + memberId);
     }
 
-    /** Returns the executor of one log. {@code reports} receives what its jobs throw. */
+    /** {@code reports} receives what the jobs throw. */
     Lane newLane(final Consumer<Throwable> reports)
     {
         return new Lane(reports);
     }
 
     /** Detects stuck jobs, and starts waiting jobs in their place. Call this regularly. */
-    public void look(final long nowNs)
+    public void check(final long nowNs)
     {
         // Stack traces and reports are slow, and the replica thread takes the lock to add a job.
         for (final Job job : runningJobs())
         {
-            job.watch.look(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);
+            job.watch.check(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);
         }
         synchronized (this)
         {
@@ -116,6 +116,7 @@ public final class SnapshotThreads
         }
     }
 
+    /** The executor of one log. */
     public final class Lane implements Executor, AutoCloseable
     {
         private final Consumer<Throwable> reports;
@@ -169,17 +170,12 @@ public final class SnapshotThreads
             if (job.thread != null)
             {
                 job.thread.interrupt();
-                awaitEnd(job);
+                Daemon.join(job.thread, job.watch.isStuck() ? 1 : STOP_TIMEOUT_MS);
             }
             else if (job.work instanceof SnapshotWork snapshot)
             {
                 snapshot.discard();
             }
-        }
-
-        private void awaitEnd(final Job job)
-        {
-            Daemon.join(job.thread, job.watch.isStuck() ? 1 : PATIENCE_MS);
         }
     }
 }

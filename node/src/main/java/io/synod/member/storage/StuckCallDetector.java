@@ -29,11 +29,8 @@ public final class StuckCallDetector
         progressNs = nowNs;
     }
 
-    /**
-     * {@code newProgress} is a counter that changes with progress, and is negative outside application code. Reports
-     * only the first stall.
-     */
-    public synchronized void look(final long newProgress, final long nowNs)
+    /** Reports the first stall. {@code newProgress} changes with progress, and is negative outside application code. */
+    public synchronized void check(final long newProgress, final long nowNs)
     {
         if (newProgress != progress || newProgress < 0)
         {

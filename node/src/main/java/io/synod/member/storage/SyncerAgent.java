@@ -4,9 +4,9 @@ package io.synod.member.storage;
 import java.util.Objects;
 
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.NanoClock;
 
 import io.synod.journal.Syncer;
+import io.synod.journal.SystemErrors;
 import io.synod.member.metrics.Alarms;
 import io.synod.transport.client.AlarmKind;
 
@@ -14,7 +14,6 @@ import io.synod.transport.client.AlarmKind;
 public final class SyncerAgent implements Agent
 {
     private final Syncer syncer;
-    private final NanoClock clock;
     private final int memberId;
     private final Alarms alarms;
     private final Runnable onForced;
@@ -23,24 +22,18 @@ public final class SyncerAgent implements Agent
     /** The cause in that alarm. It changes with the free space. */
     private String reportedRefusal;
 
-    public SyncerAgent(
-        final Syncer syncer,
-        final NanoClock clock,
-        final int memberId,
-        final Alarms alarms,
-        final Runnable onForced)
+    public SyncerAgent(final Syncer syncer, final int memberId, final Alarms alarms, final Runnable onForced)
     {
+        this.syncer = syncer;
+        this.memberId = memberId;
         this.alarms = alarms;
         this.onForced = onForced;
-        this.syncer = syncer;
-        this.clock = clock;
-        this.memberId = memberId;
     }
 
     @Override
     public int doWork()
     {
-        final int workCount = syncer.doWork(clock.nanoTime());
+        final int workCount = syncer.doWork(System.nanoTime());
         if (workCount > 0)
         {
             onForced.run();
@@ -58,7 +51,7 @@ public final class SyncerAgent implements Agent
     {
         final String refusal = syncer.refusal();
         final AlarmKind missing = !syncer.isOutOfRoom() ? null :
-            OpenFiles.isCauseOf(refusal) ? AlarmKind.FEW_DESCRIPTORS : AlarmKind.DISK_FULL;
+            SystemErrors.isOutOfDescriptors(refusal) ? AlarmKind.FEW_DESCRIPTORS : AlarmKind.DISK_FULL;
         if (reportedAlarm == AlarmKind.DISK_FULL && missing != reportedAlarm)
         {
             alarms.clear(AlarmKind.DISK_FULL);

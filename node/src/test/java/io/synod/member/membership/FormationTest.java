@@ -33,7 +33,7 @@ final class FormationTest
 {
     private static final long STEP_NS = 25_000_000L;
     private static final StartRules ALL = StartRules.DEFAULT;
-    private static final StartRules MAJORITY = ALL.withMajority(true);
+    private static final StartRules MAJORITY = new StartRules(ALL.isJoining(), ALL.autoReplace(), true, ALL.listenNs());
 
     @TempDir
     private Path directory;

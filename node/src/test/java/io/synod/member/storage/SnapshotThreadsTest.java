@@ -54,7 +54,7 @@ final class SnapshotThreadsTest implements SnapshotWork
 
         for (int i = 1; i < JOBS; i++)
         {
-            threads.look(System.nanoTime() + i * StuckCallDetector.STUCK_NS);
+            threads.check(System.nanoTime() + i * StuckCallDetector.STUCK_NS);
         }
         assertEquals(SnapshotThreads.MAX_THREADS, threadCount());
         assertEquals(SnapshotThreads.MAX_THREADS, reports.size());

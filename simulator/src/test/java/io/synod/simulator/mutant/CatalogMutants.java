@@ -34,9 +34,9 @@ final class CatalogMutants
         Mutant.of("The first voter creates the catalog alone", "C1", START,
             "            replicas.found(entry, nodes.voters());\n",
             "            replicas.found(entry, MemberSet.of(nodeId));\n"),
-        Mutant.of("A client uses a log that is still being created", "C1", "catalog/CatalogClient.java",
-            "            else if (!answer.entries().get(0).isCreating())\n",
-            "            else if (answer.entries().get(0).id() > 0)\n"),
+        Mutant.of("A client uses a log that is still being created", "C1", "catalog/Request.java",
+            "answer.entries().get(0).isCreating();",
+            "answer.entries().get(0).id() <= 0;"),
         Mutant.of("New founders get the id of the first ones", "V2", CATALOG,
             "!entry.isCreating() || entry.wanted().voters() == MemberSet.EMPTY)\n",
             "entry.id() > 0)\n"),
@@ -125,8 +125,8 @@ final class CatalogMutants
             "")
             .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0"),
         Mutant.of("A node that has lost the catalog assumes it was never formed", "C2", AGENT,
-            "isUnformed && isFounding(own)",
-            "isFounding(own)").shownBy(1_798_370_699_000_037L),
+            "isUnformed && isFounding(catalogReplica)",
+            "isFounding(catalogReplica)").shownBy(1_798_370_699_000_037L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));

@@ -50,7 +50,7 @@ final class ClientMutants
             "if (isRefused || nowNs - connection.heardNs >= silentNs)",
             "if (isRefused)"),
         Mutant.of("Sessions never expire", "5, V3", WATCH,
-            "return replica.role() == Role.LEADER ? look(nowNs) : 0;",
+            "return replica.role() == Role.LEADER ? closeExpired(nowNs) : 0;",
             "return 0;"),
         Mutant.of("An ended session is never reported as closed", "5, V3", ANSWERS,
             "        connection.isClosedDue = !connection.answers.sendSessionClosed(",

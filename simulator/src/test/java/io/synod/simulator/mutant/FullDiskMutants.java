@@ -16,7 +16,7 @@ final class FullDiskMutants
             "if (!log.isOutOfRoom() || isChecking",
             "if (isChecking"),
         Mutant.of("A full log waits until a snapshot is due", "11 V2", "retention/FullDisk.java",
-            "return taker.startInPlaceOfOlder(soundSlot) ? 1 : 0;",
+            "return taker.startInPlaceOfOlder(verifiedSlot) ? 1 : 0;",
             "return 0;"),
         Mutant.of("New files take the space that the next snapshot needs", "11 V2", "retention/RetentionManager.java",
             "            log.leave(needed);\n",

@@ -14,8 +14,8 @@ final class ReplyMutants
 
     static final List<Mutant> ALL = List.of(
         Mutant.of("A deposed leader sends the answers that it had deferred", "answers", QUERIES,
-            "        final boolean isLed = isLed(query);\n",
-            "        final boolean isLed = true;\n"),
+            "        final boolean isStillLeader = isStillLeader(query);\n",
+            "        final boolean isStillLeader = true;\n"),
         Mutant.of("Snapshots forget the answers that clients may lack", "V2", APPLIER,
             "            answers.copy()));",
             "            new ReplyCache(1).copy()));"),

@@ -34,7 +34,7 @@ final class RestartsMutantTest
         Mutant.of("A log that has demoted the lost replica no longer counts on its node", "R1", CHECK,
             "return !entry.isCreating() &&", "return entry == null &&"),
         Mutant.of("A node waits for logs that are placed elsewhere", "R2", CHECK,
-            "isCurrent && isOwed(entry, local, nodes.membership().voters() & ~catalog.draining())", "isCurrent"));
+            "isCurrent && isRequired(entry, local, nodes.membership().voters() & ~catalog.draining())", "isCurrent"));
 
     private final MutantRunner runner = new MutantRunner(RestartsRun.class);
 

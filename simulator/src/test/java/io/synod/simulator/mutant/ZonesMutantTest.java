@@ -24,7 +24,7 @@ final class ZonesMutantTest
         Mutant.of("A log stays in one zone when zones are set", "V2", PLANNER,
             "if (emptier != MemberSet.EMPTY)", "if (emptier != emptier)"),
         Mutant.of("Balancing the load ignores zones", "Z1", PLANNER,
-            "zones.below(zones.crowd(from, voters), others, staying)", "others"),
+            "zones.below(zones.countInZone(from, voters), others, staying)", "others"),
         Mutant.of("A log keeps replicas that it no longer needs", "V2", PLANNER,
             "MemberSet.size(voters) > entry.options().replicas()", "MemberSet.size(voters) > Long.SIZE"),
         Mutant.of("Leaders are chosen without regard to priorities", "V2", PLANNER,
