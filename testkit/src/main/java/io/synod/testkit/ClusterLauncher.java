@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -30,7 +32,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     private static final long EXIT_SECONDS = 30;
 
     private final Path directory;
-    private final List<P> members;
+    private final List<P> members = new CopyOnWriteArrayList<>();
     private final IntFunction<ProcessBuilder> commands;
     private final List<Path> temporary = new CopyOnWriteArrayList<>();
     private final Thread atExit = new Thread(this::end, "synod-cluster-end");
@@ -55,8 +57,21 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
             throw new UncheckedIOException(
                 "cannot create a directory for the members: " + directory, new IOException(directory.toString()));
         }
-        members = IntStream.range(0, size).mapToObj(id -> processes.apply(id, logOf(id))).toList();
+        IntStream.range(0, size).forEach(id -> add(processes.apply(id, logOf(id))));
         Runtime.getRuntime().addShutdownHook(atExit);
+    }
+
+    /** Creates a launcher for a changing set of processes: the caller adds them, and passes a command to each start. */
+    public ClusterLauncher(final Path given)
+    {
+        this(0, given, null, null);
+    }
+
+    /** Adds a member without starting it, and returns its id. */
+    public int add(final P member)
+    {
+        members.add(member);
+        return members.size() - 1;
     }
 
     private Path createTemporary(final Path parent)
@@ -118,7 +133,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     /** The processes, by member id. Each object lasts across restarts. */
     public List<P> members()
     {
-        return members;
+        return Collections.unmodifiableList(members);
     }
 
     public P member(final int memberId)
@@ -135,12 +150,23 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     /** Starts or restarts a member, and does not wait for it. A killed predecessor gets time to exit first. */
     public P start(final int memberId)
     {
+        return start(memberId, commands);
+    }
+
+    /** Like {@link #start(int)}, with a command line for only this start. */
+    public P start(final int memberId, final ProcessBuilder command)
+    {
+        return start(memberId, id -> command);
+    }
+
+    private P start(final int memberId, final IntFunction<ProcessBuilder> command)
+    {
         final P member = member(memberId);
         if (member.isEnded())
         {
             member.awaitEnd(EXIT_SECONDS);
         }
-        member.start(commands.apply(memberId));
+        member.start(command.apply(memberId));
         return member;
     }
 
@@ -149,6 +175,19 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     {
         member(memberId).kill();
         awaitExit(member(memberId));
+    }
+
+    /** Sends SIGKILL to all members at once, and waits for their exits. */
+    public void killAll()
+    {
+        members.forEach(JavaProcess::kill);
+        members.forEach(member -> member.awaitEnd(EXIT_SECONDS));
+    }
+
+    /** A member that has exited without being asked to. */
+    public Optional<P> died()
+    {
+        return members.stream().filter(JavaProcess::hasDied).findFirst();
     }
 
     /** Closes the member's standard input, which makes it shut down cleanly, and waits for the exit. */
@@ -205,13 +244,12 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
 
     private void end()
     {
-        members.forEach(JavaProcess::kill);
-        members.forEach(member -> member.awaitEnd(EXIT_SECONDS));
+        killAll();
         temporary.forEach(path -> delete(path.toFile()));
     }
 
-    /** Deletes as much of a tree as it can. */
-    private static boolean delete(final File file)
+    /** Deletes as much of a directory tree as it can. Returns whether its root was deleted. */
+    static boolean delete(final File file)
     {
         Stream.ofNullable(Files.isSymbolicLink(file.toPath()) ? null : file.listFiles()).flatMap(Stream::of)
             .forEach(ClusterLauncher::delete);

@@ -93,11 +93,11 @@ public class JavaProcess
             program.start(new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD));
         }
-        catch (final UncheckedIOException notThere)
+        catch (final UncheckedIOException notInstalled)
         {
             return false;
         }
-        return program.awaitEnd(10) && program.process.exitValue() == 0;
+        return program.awaitExitCode(10) == 0;
     }
 
     /** Runs a process to its end, and returns all that it has printed. */
@@ -177,11 +177,18 @@ public class JavaProcess
         return !isEnded && !process.isAlive();
     }
 
+    /** Declares that the process will exit by itself, so that {@link #hasDied} does not report that exit. */
+    public final void expectExit()
+    {
+        isEnded = true;
+    }
+
     /** Sends SIGKILL if the process is running, and does not wait for the exit. */
     public final void kill()
     {
         isEnded = true;
-        if (process != null)
+        // The id of a process that has exited may belong to another process by now.
+        if (isAlive())
         {
             all().forEach(ProcessHandle::destroyForcibly);
         }
@@ -229,6 +236,12 @@ public class JavaProcess
             kill();
         }
         return hasEnded;
+    }
+
+    /** Like {@link #awaitEnd}, but returns the exit code, or -1 if the process was killed after the timeout. */
+    public final int awaitExitCode(final long seconds)
+    {
+        return awaitEnd(seconds) && process != null ? process.exitValue() : -1;
     }
 
     /** Sends SIGSTOP, which the process cannot notice. Works on Linux and macOS. */

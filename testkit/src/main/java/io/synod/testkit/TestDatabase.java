@@ -11,11 +11,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 
 /**
  * A real database server on a loopback port, with a temporary directory. It reads no system-wide configuration, and
@@ -24,7 +22,7 @@ import java.util.stream.Stream;
  */
 public abstract class TestDatabase implements AutoCloseable
 {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
 
     /** Runs a server, and sends it the signal in $0 when the standard input closes. */
@@ -121,7 +119,7 @@ public abstract class TestDatabase implements AutoCloseable
         final List<String> command = new ArrayList<>(List.of("sh", "-c", SUPERVISOR, crashSignal()));
         command.addAll(command());
         server.start(unprivileged(command));
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         while (server.output().indexOf(readyMessage(), logged) < 0)
         {
             if (!server.isAlive() || System.nanoTime() - deadlineNs > 0)
@@ -140,7 +138,7 @@ public abstract class TestDatabase implements AutoCloseable
             server.stop();
         }
         final boolean wasInterrupted = Thread.interrupted();
-        server.awaitEnd(PATIENCE_SECONDS);
+        server.awaitEnd(TIMEOUT_SECONDS);
         if (wasInterrupted)
         {
             Thread.currentThread().interrupt();
@@ -164,19 +162,9 @@ public abstract class TestDatabase implements AutoCloseable
     public final void close()
     {
         crash();
-        if (Files.exists(directory))
+        if (Files.exists(directory) && !ClusterLauncher.delete(directory.toFile()))
         {
-            try (Stream<Path> files = Files.walk(directory))
-            {
-                for (final Path file : files.sorted(Comparator.reverseOrder()).toList())
-                {
-                    Files.delete(file);
-                }
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(ex);
-            }
+            throw new UncheckedIOException(new IOException("cannot delete " + directory));
         }
     }
 
@@ -192,7 +180,7 @@ public abstract class TestDatabase implements AutoCloseable
         try
         {
             server.start(unprivileged(create));
-            if (!server.awaitEnd(PATIENCE_SECONDS) || server.process().exitValue() != 0)
+            if (server.awaitExitCode(TIMEOUT_SECONDS) != 0)
             {
                 throw new IllegalStateException(create + " failed:" + server);
             }

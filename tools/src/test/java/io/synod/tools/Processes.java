@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -19,22 +18,24 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import io.synod.processes.FreePorts;
+import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The synod command, in processes of its own and in this one. */
+/** Runs the synod command, in child processes or in this process. */
 final class Processes implements AutoCloseable
 {
     private static final long TIMEOUT_S = 120;
-    private static final long BETWEEN_LOOKS_MS = 20;
+    private static final long POLL_INTERVAL_MS = 20;
 
     private final Path directory;
-    private final List<Process> all = new ArrayList<>();
+    private final ClusterLauncher<JavaProcess> launcher;
 
     Processes(final Path directory)
     {
         this.directory = directory;
+        launcher = new ClusterLauncher<>(directory);
     }
 
     /** What a command printed, and its exit code. */
@@ -54,7 +55,7 @@ final class Processes implements AutoCloseable
         return new Run(exitCode, out.toString(), err.toString());
     }
 
-    /** Starts a command in a process of its own; what it says goes to a file of that name. */
+    /** Starts a command in a child process. Its output goes to the named file. */
     Process start(final String logName, final File stdin, final String... args)
     {
         final ProcessBuilder builder = command(args)
@@ -74,14 +75,14 @@ final class Processes implements AutoCloseable
             .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve(logName).toFile())));
     }
 
-    /** Starts a command in a process of its own, behind pipes; what it complains of goes to a file of that name. */
+    /** Starts a command in a child process, with pipes for input and output. Its errors go to the named file. */
     Process pipe(final String logName, final String... args)
     {
         return start(
             command(args).redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve(logName).toFile())));
     }
 
-    /** Starts a command whose output finds no room; what it complains of goes to a file of that name. */
+    /** Starts a command whose output goes to a full disk. Its errors go to the named file. */
     Process startOnFullDisk(final String logName, final String... args)
     {
         return start(command(args).redirectOutput(new File("/dev/full"))
@@ -101,16 +102,7 @@ final class Processes implements AutoCloseable
 
     private Process start(final ProcessBuilder builder)
     {
-        try
-        {
-            final Process process = builder.start();
-            all.add(process);
-            return process;
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return launcher.start(launcher.add(new JavaProcess("synod", null)), builder).process();
     }
 
     String log(final String logName)
@@ -127,7 +119,9 @@ final class Processes implements AutoCloseable
 
     int awaitExit(final Process process, final String logName) throws InterruptedException
     {
-        assertTrue(process.waitFor(TIMEOUT_S, TimeUnit.SECONDS), () -> "it does not end: " + log(logName));
+        final JavaProcess started =
+            launcher.members().stream().filter(each -> process.equals(each.process())).findFirst().orElseThrow();
+        assertTrue(started.awaitEnd(TIMEOUT_S), () -> "it does not exit: " + log(logName));
         return process.exitValue();
     }
 
@@ -155,7 +149,7 @@ final class Processes implements AutoCloseable
 
     static void await(final String what, final BooleanSupplier condition)
     {
-        final IdleStrategy idle = new SleepingMillisIdleStrategy(BETWEEN_LOOKS_MS);
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_INTERVAL_MS);
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
         while (!condition.getAsBoolean())
         {
@@ -164,7 +158,7 @@ final class Processes implements AutoCloseable
         }
     }
 
-    /** Addresses of members on ports that nobody has. */
+    /** Member addresses with free ports. */
     static List<String> addresses(final int count)
     {
         return List.of(FreePorts.members(count).split(","));
@@ -173,10 +167,6 @@ final class Processes implements AutoCloseable
     @Override
     public void close()
     {
-        all.forEach(Process::destroyForcibly);
-        for (final Process process : all)
-        {
-            process.onExit().join();
-        }
+        launcher.close();
     }
 }

@@ -78,11 +78,11 @@ public final class Soak
 
     private Rig newRig(final Shell shell) throws IOException
     {
-        final Duration patience = Duration.ofSeconds(Long.parseLong(property("patienceSeconds", "240")));
+        final Duration timeout = Duration.ofSeconds(Long.parseLong(property("patienceSeconds", "240")));
         final Installation tested = isReleaseTested ? installRelease(shell) :
             Installation.of(checkout, shell.directory().resolve("bin/tested"), false);
         return new Rig(shell, plan.hasUpgrade() && !isReleaseTested ? installRelease(shell) : tested, tested, seed,
-            patience);
+            timeout);
     }
 
     private Installation installRelease(final Shell shell) throws IOException

@@ -4,10 +4,14 @@ package io.synod.soak.cluster;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.synod.testkit.ClusterLauncher;
+import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
 /** The members, and the operator's {@code synod} command. */
@@ -18,27 +22,27 @@ public final class Cluster
 
     private static final int FOUNDERS = 3;
     /** Clients know this many addresses of each gateway. A new member takes one that is free. */
-    private static final int SLOTS = FOUNDERS + 1;
-    private static final int REMOVED = 4;
+    private static final int GATEWAY_ADDRESSES = FOUNDERS + 1;
+    private static final int EXIT_REMOVED = 4;
 
+    final ClusterLauncher<JavaProcess> launcher;
     private final Shell shell;
     private final List<Member> members = new CopyOnWriteArrayList<>();
-    private final List<String> etcdAddresses = addresses();
-    private final List<String> zooKeeperAddresses = addresses();
-    private final List<String> kafkaAddresses = addresses();
+    private final Map<String, List<String>> addresses =
+        Map.of("etcd", freeAddresses(), "zookeeper", freeAddresses(), "kafka", freeAddresses());
     private Installation installation;
-    private int nextId;
 
     /** Starts nothing yet. */
     public Cluster(final Shell shell, final Installation installation)
     {
         this.shell = shell;
         this.installation = installation;
+        launcher = new ClusterLauncher<>(shell.directory());
     }
 
-    private static List<String> addresses()
+    private static List<String> freeAddresses()
     {
-        return Arrays.stream(LoopbackPorts.find(SLOTS)).mapToObj(port -> "127.0.0.1:" + port).toList();
+        return Arrays.stream(LoopbackPorts.find(GATEWAY_ADDRESSES)).mapToObj(port -> "127.0.0.1:" + port).toList();
     }
 
     /** Starts the founding members. The key file must exist. */
@@ -63,18 +67,34 @@ public final class Cluster
     /** Prepares a machine with a new id. */
     public Member newMember() throws IOException
     {
-        final int slot = IntStream.range(0, SLOTS)
-            .filter(free -> members.stream().noneMatch(member -> member.slot == free)).findFirst().orElseThrow();
-        final Member member = new Member(nextId++, slot, this);
+        final int gatewayIndex = IntStream.range(0, GATEWAY_ADDRESSES)
+            .filter(free -> members.stream().noneMatch(member ->
+                member.gatewayIndex == free)).findFirst().orElseThrow();
+        final int id = launcher.members().size();
+        launcher.add(new JavaProcess("member " + id, launcher.logOf(id)));
+        final Member member = new Member(id, gatewayIndex, this);
         members.add(member);
         member.copyKeys();
         return member;
     }
 
+    /** A member process that has exited unexpectedly. */
+    public Optional<JavaProcess> died()
+    {
+        return launcher.died();
+    }
+
+    /** Sends SIGKILL to all members at once, and waits for their exits. */
+    public void killAll()
+    {
+        shell.note("killing all members");
+        launcher.killAll();
+    }
+
     /** Waits until a removed member has exited as documented, and discards its machine. */
     public void discard(final Member member) throws IOException
     {
-        member.awaitExit(REMOVED);
+        member.awaitExit(EXIT_REMOVED);
         members.remove(member);
         member.disk().release(false);
     }
@@ -90,22 +110,10 @@ public final class Cluster
         return members.stream().map(Member::address).collect(Collectors.joining(","));
     }
 
-    /** All addresses at which an etcd gateway may listen. */
-    public List<String> etcdAddresses()
+    /** All addresses at which a gateway may listen. Its name is etcd, zookeeper or kafka. */
+    public List<String> addresses(final String gateway)
     {
-        return etcdAddresses;
-    }
-
-    /** All addresses at which a ZooKeeper gateway may listen. */
-    public List<String> zooKeeperAddresses()
-    {
-        return zooKeeperAddresses;
-    }
-
-    /** All addresses at which a Kafka gateway may listen. */
-    public List<String> kafkaAddresses()
-    {
-        return kafkaAddresses;
+        return addresses.get(gateway);
     }
 
     /** The version of the operator's commands and of new machines. */
@@ -155,7 +163,7 @@ public final class Cluster
     /** Kills all members, and unmounts their disks. */
     public void shutDown(final boolean isDataKept) throws IOException
     {
-        members.forEach(Member::kill);
+        killAll();
         for (final Member member : members)
         {
             member.disk().release(isDataKept);

@@ -69,7 +69,7 @@ public final class Disk
         return path.resolve("data");
     }
 
-    void erase() throws IOException
+    public void erase() throws IOException
     {
         shell.must("rm", "-rf", data().toString());
     }

@@ -33,26 +33,24 @@ public final class Member
         sessionTimeout=15s
         """;
 
-    final int slot;
+    /** Which of the cluster's gateway addresses this member uses. */
+    final int gatewayIndex;
     private final int id;
     private final Cluster cluster;
     private final Path home;
     private final Disk disk;
-    private final JavaProcess process;
     private final int httpPort = LoopbackPorts.find(1)[0];
     private Installation installation;
-    private boolean isExitExpected;
     private int port = LoopbackPorts.find(1)[0];
 
-    Member(final int id, final int slot, final Cluster cluster) throws IOException
+    Member(final int id, final int gatewayIndex, final Cluster cluster) throws IOException
     {
         this.id = id;
-        this.slot = slot;
+        this.gatewayIndex = gatewayIndex;
         this.cluster = cluster;
         installation = cluster.installation();
         home = cluster.shell().directory().resolve("member-" + id);
         disk = new Disk(home.resolve("disk"), cluster.shell());
-        process = new JavaProcess("member " + id, home.resolve("member.log"));
     }
 
     public int id()
@@ -68,7 +66,7 @@ public final class Member
     /** The process, for sending signals. */
     public JavaProcess process()
     {
-        return process;
+        return cluster.launcher.member(id);
     }
 
     String address()
@@ -101,9 +99,9 @@ public final class Member
     {
         return Files.writeString(home.resolve("synod.properties"), OPTIONS + String.join("\n", "memberId=" + id,
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
-            "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.etcdAddresses().get(slot),
-            "zookeeper.listen=" + cluster.zooKeeperAddresses().get(slot),
-            installation.isRelease() ? "" : "kafka.listen=" + cluster.kafkaAddresses().get(slot),
+            "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.addresses("etcd").get(gatewayIndex),
+            "zookeeper.listen=" + cluster.addresses("zookeeper").get(gatewayIndex),
+            installation.isRelease() ? "" : "kafka.listen=" + cluster.addresses("kafka").get(gatewayIndex),
             String.join("\n", lines)) + "\n");
     }
 
@@ -113,14 +111,14 @@ public final class Member
         final List<String> arguments = new ArrayList<>(List.of("node", "--config", configure().toString()));
         arguments.addAll(List.of(flags));
         cluster.shell().note("starting member " + id + " " + String.join(" ", flags));
-        process.start(installation.synod(arguments));
+        cluster.launcher.start(id, installation.synod(arguments));
     }
 
     /** Sends SIGTERM, and requires an orderly exit. */
     public void stop()
     {
         cluster.shell().note("stopping member " + id);
-        process.terminate();
+        process().terminate();
         awaitExit(0);
     }
 
@@ -128,20 +126,7 @@ public final class Member
     public void kill()
     {
         cluster.shell().note("killing member " + id);
-        process.kill();
-        process.awaitEnd(EXIT_SECONDS);
-    }
-
-    /** Marks an exit of the process as expected from now on. */
-    public void expectExit()
-    {
-        isExitExpected = true;
-    }
-
-    /** Whether the process has exited unexpectedly. */
-    public boolean hasDied()
-    {
-        return !isExitExpected && process.hasDied();
+        cluster.launcher.kill(id);
     }
 
     /** Whether {@code /readyz} returns 200. A member that does not listen yet is not ready. */
@@ -170,16 +155,11 @@ public final class Member
         return names == null ? Set.of() : Set.of(names);
     }
 
-    public void loseData() throws IOException
-    {
-        disk.erase();
-    }
-
     void awaitExit(final int exitCode)
     {
-        if (!process.awaitEnd(EXIT_SECONDS) || process.process().exitValue() != exitCode)
+        if (process().awaitExitCode(EXIT_SECONDS) != exitCode)
         {
-            throw new IllegalStateException("member " + id + " did not exit with " + exitCode + ":" + process);
+            throw new IllegalStateException("member " + id + " did not exit with " + exitCode + ":" + process());
         }
     }
 }

@@ -15,7 +15,7 @@ import io.synod.testkit.JavaProcess;
 /** Runs commands in the directory of a run, and keeps a transcript there. */
 public final class Shell
 {
-    private static final long PATIENCE_SECONDS = 600;
+    private static final long TIMEOUT_SECONDS = 600;
 
     private final Path directory;
     private final long startNs = System.nanoTime();
@@ -70,7 +70,7 @@ public final class Shell
         final JavaProcess process = new JavaProcess(title, output);
         process.start(builder.directory() == null ? builder.directory(directory.toFile()) : builder);
         process.process().getOutputStream().close();
-        final int exitCode = process.awaitEnd(PATIENCE_SECONDS) ? process.process().exitValue() : -1;
+        final int exitCode = process.awaitExitCode(TIMEOUT_SECONDS);
         final Outcome outcome = new Outcome(title, exitCode, process.output());
         Files.delete(output);
         note(outcome.toString());

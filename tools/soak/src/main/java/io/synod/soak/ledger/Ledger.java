@@ -71,13 +71,13 @@ public final class Ledger
     /** Permits the loss of the records that a drop has deleted. */
     public synchronized void announceDrop(final String name, final long droppedNs)
     {
-        losses.add(Loss.ofDrop(name, droppedNs));
+        losses.add(new Loss(log -> log.equals(name) || log.startsWith(name + "/"), Long.MIN_VALUE, droppedNs));
     }
 
     /** Permits the loss of the records confirmed after the backup began, and the resulting repeated deliveries. */
     public synchronized void announceRestore(final long backupNs, final long stoppedNs)
     {
-        losses.add(Loss.ofRestore(backupNs, stoppedNs));
+        losses.add(new Loss(log -> true, backupNs, stoppedNs));
         consumers.values().forEach(receipts -> receipts.onRestore(backupNs));
     }
 

@@ -28,7 +28,7 @@ final class AddPartitions implements Procedure
         final boolean areClientsStopped = rig.random().nextInt(3) == 0;
         if (areClientsStopped)
         {
-            rig.clients().kill();
+            rig.clients().killAndDrain();
         }
         rig.insist("topic alter " + Orders.TOPIC + " --partitions " + total + " --timeout 120s");
         if (areClientsStopped)

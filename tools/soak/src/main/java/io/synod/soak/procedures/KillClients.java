@@ -9,7 +9,7 @@ final class KillClients implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        rig.clients().kill();
+        rig.clients().killAndDrain();
         rig.restartClients();
     }
 }

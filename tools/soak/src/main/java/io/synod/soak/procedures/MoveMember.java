@@ -25,9 +25,7 @@ final class MoveMember implements Procedure
         {
             rig.insist("member demote " + old.id());
         }
-        old.expectExit();
-        rig.insist("member remove " + old.id());
-        rig.cluster().discard(old);
+        rig.remove(old);
         rig.awaitNoMoves();
     }
 }

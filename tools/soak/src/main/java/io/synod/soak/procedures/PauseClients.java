@@ -10,11 +10,11 @@ final class PauseClients implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        rig.clients().process().pause();
+        rig.clients().pause();
         final ClientProcess successor = rig.startClients();
         rig.idle(12, 20);
-        rig.clients().process().resume();
+        rig.clients().resume();
         rig.idle(3, 6);
-        successor.kill();
+        successor.killAndDrain();
     }
 }

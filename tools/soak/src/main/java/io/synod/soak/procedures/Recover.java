@@ -50,7 +50,7 @@ final class Recover implements Procedure
         }
         for (final Member member : rig.cluster().members())
         {
-            member.loseData();
+            member.disk().erase();
             rig.cluster().local("restore " + (needsReview ? backup : left) + " --config " + member.configure())
                 .orThrow();
         }

@@ -19,7 +19,7 @@ final class ReplaceMember implements Procedure
         final Member member = rig.anyMember();
         member.kill();
         final Set<String> lacking = new TreeSet<>(member.replicas());
-        member.loseData();
+        member.disk().erase();
         if (rig.random().nextInt(3) == 0)
         {
             member.start("--auto-replace");

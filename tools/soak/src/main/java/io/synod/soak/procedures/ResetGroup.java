@@ -10,7 +10,7 @@ final class ResetGroup implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        rig.clients().kill();
+        rig.clients().killAndDrain();
         final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
         rig.insist("group reset " + Orders.TOPIC + " " + group + " --to-beginning");
         rig.restartClients();

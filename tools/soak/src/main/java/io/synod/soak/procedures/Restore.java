@@ -20,7 +20,7 @@ class Restore implements Procedure
         final long stoppedNs = System.nanoTime();
         for (final Member member : rig.cluster().members())
         {
-            member.loseData();
+            member.disk().erase();
             rig.cluster().local("restore " + backup + options + " --config " + member.configure()).orThrow();
         }
         rig.onRestored(backupNs, stoppedNs);

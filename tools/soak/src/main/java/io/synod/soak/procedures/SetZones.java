@@ -31,9 +31,7 @@ final class SetZones implements Procedure
         added.start("--join", "--set", zone);
         rig.insist("member add " + added.id());
         rig.await(() -> crowdedLogs(rig, old, added));
-        old.expectExit();
-        rig.insist("member remove " + old.id());
-        rig.cluster().discard(old);
+        rig.remove(old);
         rig.awaitHealthy();
 
         added.kill();

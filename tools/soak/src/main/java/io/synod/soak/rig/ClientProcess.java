@@ -17,51 +17,47 @@ import java.util.concurrent.TimeUnit;
 import io.synod.soak.ledger.Guarantee;
 import io.synod.soak.ledger.Ledger;
 import io.synod.soak.workloads.Event;
+import io.synod.support.Daemon;
 import io.synod.testkit.JavaProcess;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** One process of the {@link Application}, whose reports go to the ledger. */
-public final class ClientProcess
+public final class ClientProcess extends JavaProcess
 {
-    private static final long PATIENCE_SECONDS = 300;
+    private static final long TIMEOUT_SECONDS = 300;
 
     /** The tasks that wait for the operator, by name. */
     final Map<String, Stop> stops = new ConcurrentHashMap<>();
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final Ledger ledger;
-    private final JavaProcess process;
-    private final Thread reader;
+    private Thread reader;
 
-    ClientProcess(final String name, final ProcessBuilder builder, final Path directory, final Ledger ledger)
+    ClientProcess(final String name, final Ledger ledger)
     {
+        super(name, null);
         this.ledger = ledger;
-        process = new JavaProcess(name, null);
-        process.start(builder.directory(directory.toFile()).redirectError(directory.resolve(name + ".log").toFile()));
-        reader = new Thread(() -> read(directory.resolve(name + ".events")), name);
-        reader.setDaemon(true);
-        reader.start();
     }
 
-    /** The process, for sending signals. */
-    public JavaProcess process()
+    /** Starts to pass the running process's reports to the ledger, and to copy them to a file. */
+    void readReports(final Path copy)
     {
-        return process;
+        reader = Daemon.start(copy.getFileName().toString(), () -> read(copy));
     }
 
     /** Sends SIGKILL, and waits until the ledger has all that the process has reported. */
-    public void kill() throws InterruptedException
+    public void killAndDrain() throws InterruptedException
     {
-        process.kill();
+        kill();
         reader.join();
     }
 
     /** Sends an order to the process, and returns its failure, if any. */
     Optional<String> order(final String order) throws IOException, InterruptedException
     {
-        process.process().getOutputStream().write((order + "\n").getBytes(UTF_8));
-        process.process().getOutputStream().flush();
-        final String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        process().getOutputStream().write((order + "\n").getBytes(UTF_8));
+        process().getOutputStream().flush();
+        final String answer = answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (answer == null)
         {
             throw new IllegalStateException("the application does not answer the order '" + order + "'");
@@ -80,7 +76,7 @@ public final class ClientProcess
 
     private void read(final Path copy)
     {
-        try (BufferedReader lines = process.process().inputReader(UTF_8); Writer out = Files.newBufferedWriter(copy))
+        try (BufferedReader lines = process().inputReader(UTF_8); Writer out = Files.newBufferedWriter(copy))
         {
             for (String line = lines.readLine(); line != null; line = lines.readLine())
             {

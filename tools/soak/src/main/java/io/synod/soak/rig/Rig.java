@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +26,7 @@ import io.synod.soak.ledger.Ledger;
 import io.synod.soak.workloads.Application;
 import io.synod.soak.workloads.Grant;
 import io.synod.soak.workloads.Workload;
+import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.MariaDb;
 import io.synod.testkit.Postgres;
@@ -43,10 +43,10 @@ public final class Rig
     private final Cluster cluster;
     private final Installation tested;
     private final Random random;
-    private final Duration patience;
+    private final Duration timeout;
     private final Ledger ledger = new Ledger();
     private final Map<String, TestDatabase> databases = new ConcurrentHashMap<>();
-    private final List<ClientProcess> started = new CopyOnWriteArrayList<>();
+    private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
     private boolean areMembersUpgraded;
     /** An open client keeps its rights, so this changes only while the application is down. */
@@ -57,16 +57,13 @@ public final class Rig
 
     /** Starts nothing yet. The cluster is founded with one version, and may be upgraded to the one under test. */
     public Rig(
-        final Shell shell,
-        final Installation first,
-        final Installation tested,
-        final long seed,
-        final Duration patience)
+        final Shell shell, final Installation first, final Installation tested, final long seed, final Duration timeout)
     {
         this.shell = shell;
         this.tested = tested;
-        this.patience = patience;
+        this.timeout = timeout;
         cluster = new Cluster(shell, first);
+        applications = new ClusterLauncher<>(shell.directory());
         clientVersion = first;
         areMembersUpgraded = !first.isRelease();
         usesLeastRights = areMembersUpgraded;
@@ -101,7 +98,7 @@ public final class Rig
     /** Ends all processes. */
     public void shutDown(final boolean isDataKept) throws IOException
     {
-        started.forEach(each -> each.process().kill());
+        applications.killAll();
         cluster.shutDown(isDataKept);
         databases.values().forEach(TestDatabase::close);
     }
@@ -126,9 +123,9 @@ public final class Rig
     {
         final String name = newName("app");
         final Map<String, Object> settings = Map.of("instance", name, "members", cluster.memberList(),
-            "etcd", String.join(",", cluster.etcdAddresses()),
-            "zookeeper", String.join(",", cluster.zooKeeperAddresses()),
-            "kafka", String.join(",", cluster.kafkaAddresses()),
+            "etcd", String.join(",", cluster.addresses("etcd")),
+            "zookeeper", String.join(",", cluster.addresses("zookeeper")),
+            "kafka", String.join(",", cluster.addresses("kafka")),
             "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url(),
             "released", clientVersion.isRelease());
         final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
@@ -141,8 +138,9 @@ public final class Rig
         final ProcessBuilder builder = JavaProcess.command(options, classPath, Application.class.getName());
         // The application has many more busy threads than a member, and would starve the members on a slow machine.
         builder.command().addAll(0, List.of("nice", "-n", "5"));
-        final ClientProcess process = new ClientProcess(name, builder, shell.directory(), ledger);
-        started.add(process);
+        builder.directory(shell.directory().toFile()).redirectError(shell.directory().resolve(name + ".log").toFile());
+        final ClientProcess process = applications.start(applications.add(new ClientProcess(name, ledger)), builder);
+        process.readReports(shell.directory().resolve(name + ".events"));
         return process;
     }
 
@@ -239,6 +237,14 @@ public final class Rig
     public void insist(final String arguments) throws Exception
     {
         await(() -> problemOf(cluster.synod(arguments)));
+    }
+
+    /** Removes a member from the cluster, and discards its machine once its process has exited. */
+    public void remove(final Member member) throws Exception
+    {
+        member.process().expectExit();
+        insist("member remove " + member.id());
+        cluster.discard(member);
     }
 
     /** Drops a log or a topic with a command, and permits the loss of its records in the ledger. */
@@ -356,7 +362,7 @@ public final class Rig
     /** Repeats a check until it finds no problem. Fails if that takes too long, or if a process dies. */
     public void await(final Callable<List<String>> check) throws Exception
     {
-        final long deadlineNs = System.nanoTime() + patience.toNanos();
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
         long pauseMs = 500;
         for (List<String> problems = check.call(); !problems.isEmpty(); problems = check.call())
         {
@@ -364,7 +370,7 @@ public final class Rig
             if (System.nanoTime() - deadlineNs > 0)
             {
                 throw new IllegalStateException(
-                    "after " + patience.toSeconds() + " s:\n" + String.join("\n", problems).indent(2).stripTrailing());
+                    "after " + timeout.toSeconds() + " s:\n" + String.join("\n", problems).indent(2).stripTrailing());
             }
             Thread.sleep(pauseMs);
             pauseMs = Math.min(pauseMs + 250, 4000);
@@ -373,8 +379,7 @@ public final class Rig
 
     void requireNoDeaths()
     {
-        Stream.concat(cluster.members().stream().filter(Member::hasDied).map(Member::process),
-            started.stream().map(ClientProcess::process).filter(JavaProcess::hasDied)).findFirst().ifPresent(dead ->
+        cluster.died().or(applications::died).ifPresent(dead ->
             {
                 throw new IllegalStateException("a process has died:" + dead);
             });

@@ -3,10 +3,16 @@ package io.synod.soak.workloads;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.synod.Codec;
+import io.synod.LogPosition;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
 import io.synod.topics.ConsumerOptions;
@@ -14,25 +20,55 @@ import io.synod.topics.PartitionException;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 
-/** Handles each order once, by storing its position together with its results. */
-interface OrderHandler
+/**
+ * Handles each order once, by storing the position in its partition together with its results.
+ *
+ * @param <P> the type of a stored position.
+ */
+final class OrderHandler<P>
 {
-    /** Reads the stored position of a partition, and seeks there. */
-    void seek(Assignment assignment) throws Exception;
+    /** Stores results and a position atomically. */
+    interface ResultWriter<P>
+    {
+        /** Returns false if the stored position in the log is not {@code expected}, so that nothing was written. */
+        boolean write(List<String> ids, String log, P expected, P next) throws Exception;
+    }
 
-    /**
-     * Handles consecutive orders of one partition.
-     *
-     * @param last the last of the orders.
-     * @return false if the stored position has changed, so that nothing was written.
-     */
-    boolean handle(List<String> ids, TopicRecord<String> last) throws Exception;
+    private final Function<String, Future<P>> reader;
+    private final BiConsumer<Assignment, P> seek;
+    private final Function<TopicRecord<String>, P> positionAfter;
+    private final ResultWriter<P> writer;
+    private final Map<Integer, P> stored = new HashMap<>();
+
+    private OrderHandler(
+        final Function<String, Future<P>> reader, final BiConsumer<Assignment, P> seek,
+        final Function<TopicRecord<String>, P> positionAfter, final ResultWriter<P> writer)
+    {
+        this.reader = reader;
+        this.seek = seek;
+        this.positionAfter = positionAfter;
+        this.writer = writer;
+    }
+
+    /** Stores a {@link LogPosition}, as the manual describes. {@code reader} returns the stored position in a log. */
+    static OrderHandler<LogPosition> byPosition(
+        final Function<String, Future<LogPosition>> reader, final ResultWriter<LogPosition> writer)
+    {
+        return new OrderHandler<>(reader, Assignment::seek, TopicRecord::logPosition, writer);
+    }
+
+    /** Stores a sequence, as the manual of the last release describes. */
+    static OrderHandler<Long> bySequence(final Function<String, Future<Long>> reader, final ResultWriter<Long> writer)
+    {
+        return new OrderHandler<>(
+            reader, (assignment, next) -> assignment.seek(Math.max(1, next)), last -> last.sequence() + 1, writer);
+    }
 
     /**
      * Consumes the orders until a record cannot be handled. The caller, a task with the group's name, then starts again
      * at the stored positions.
      */
-    default void consume(final Application application, final String group) throws Exception
+    void consume(final Application application, final String group) throws Exception
     {
         final AssignmentListener seeker = new AssignmentListener()
         {
@@ -43,7 +79,9 @@ interface OrderHandler
                 {
                     for (final Assignment assignment : assignments)
                     {
-                        seek(assignment);
+                        final P position = Application.await(reader.apply(Orders.logOf(assignment.partition())));
+                        stored.put(assignment.partition(), position);
+                        seek.accept(assignment, position);
                     }
                 }
                 catch (final Exception ex)
@@ -69,7 +107,11 @@ interface OrderHandler
         for (final List<TopicRecord<String>> batch :
             orders.stream().collect(Collectors.groupingBy(TopicRecord::partition)).values())
         {
-            if (!handle(batch.stream().map(TopicRecord::value).toList(), batch.get(batch.size() - 1)))
+            final TopicRecord<String> last = batch.get(batch.size() - 1);
+            final P next = positionAfter.apply(last);
+            final P expected = stored.put(last.partition(), next);
+            final List<String> ids = batch.stream().map(TopicRecord::value).toList();
+            if (!writer.write(ids, Orders.logOf(last.partition()), expected, next))
             {
                 return false;
             }

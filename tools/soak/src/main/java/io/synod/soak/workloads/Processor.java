@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.Codec;
 import io.synod.LogOptions;
-import io.synod.LogPosition;
 import io.synod.NamedLogs;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
 import io.synod.soak.ledger.Guarantee;
-import io.synod.topics.Assignment;
 import io.synod.topics.EncodedRecord;
 import io.synod.topics.Producer;
-import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
 
 /** Copies each order into another topic exactly once, with an atomic appender. */
@@ -52,8 +48,12 @@ final class Processor implements Workload
             final SynodClient client = application.client(GRANT);
             final AtomicAppender appender = Application.await(AtomicAppender.open(client.logs(), APPENDER));
             final Producer<String> invoices = Orders.open(client, INVOICES).producer(Codec.utf8());
-            (Application.isReleased() ? new BySequence(appender, invoices) : new ByPosition(appender, invoices))
-                .consume(application, GROUP);
+            final OrderHandler<?> handler = Application.isReleased() ?
+                OrderHandler.bySequence(appender::offset, (ids, log, expected, next) ->
+                    Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next)))) :
+                OrderHandler.byPosition(appender::position, (ids, log, expected, next) ->
+                    Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next))));
+            handler.consume(application, GROUP);
         });
     }
 
@@ -72,66 +72,5 @@ final class Processor implements Workload
             batch.add(invoice.log(), invoice.command());
         }
         return batch;
-    }
-
-    /** Stores a {@link LogPosition}, as the manual describes. */
-    private static final class ByPosition implements OrderHandler
-    {
-        private final AtomicAppender appender;
-        private final Producer<String> invoices;
-        private final Map<Integer, LogPosition> stored = new HashMap<>();
-
-        ByPosition(final AtomicAppender appender, final Producer<String> invoices)
-        {
-            this.appender = appender;
-            this.invoices = invoices;
-        }
-
-        @Override
-        public void seek(final Assignment assignment) throws Exception
-        {
-            final LogPosition position = Application.await(appender.position(Orders.logOf(assignment.partition())));
-            stored.put(assignment.partition(), position);
-            assignment.seek(position);
-        }
-
-        @Override
-        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
-        {
-            final LogPosition expected = stored.put(last.partition(), last.logPosition());
-            return Application.await(appender.append(
-                batchOf(ids, invoices).moveOffset(Orders.logOf(last.partition()), expected, last.logPosition())));
-        }
-    }
-
-    /** Stores a sequence, as the manual of the last release describes. */
-    private static final class BySequence implements OrderHandler
-    {
-        private final AtomicAppender appender;
-        private final Producer<String> invoices;
-        private final long[] stored = new long[Orders.PARTITIONS];
-
-        BySequence(final AtomicAppender appender, final Producer<String> invoices)
-        {
-            this.appender = appender;
-            this.invoices = invoices;
-        }
-
-        @Override
-        public void seek(final Assignment assignment) throws Exception
-        {
-            final int partition = assignment.partition();
-            stored[partition] = Application.await(appender.offset(Orders.logOf(partition)));
-            assignment.seek(Math.max(1, stored[partition]));
-        }
-
-        @Override
-        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
-        {
-            final long expected = stored[last.partition()];
-            stored[last.partition()] = last.sequence() + 1;
-            return Application.await(appender.append(
-                batchOf(ids, invoices).moveOffset(Orders.logOf(last.partition()), expected, last.sequence() + 1)));
-        }
     }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,13 +14,10 @@ import jakarta.transaction.TransactionManager;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.xa.PGXADataSource;
 
-import io.synod.LogPosition;
 import io.synod.NamedLogs;
 import io.synod.node.SynodClient;
 import io.synod.soak.ledger.Guarantee;
 import io.synod.store.Store;
-import io.synod.topics.Assignment;
-import io.synod.topics.TopicRecord;
 import io.synod.xa.SynodXa;
 
 /**
@@ -102,8 +98,16 @@ public final class XaTransfers implements Workload
                 Application.write(STREAM, id, "databases", () -> insert(STREAM, List.of(id), () -> {}));
             }
         });
-        application.run(SHIPMENTS,
-            () -> (Application.isReleased() ? new BySequence() : new ByPosition()).consume(application, SHIPMENTS));
+        application.run(SHIPMENTS, () -> newHandler().consume(application, SHIPMENTS));
+    }
+
+    private OrderHandler<?> newHandler()
+    {
+        return Application.isReleased() ?
+            OrderHandler.bySequence(xa::offset,
+                (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next))) :
+            OrderHandler.byPosition(xa::position,
+                (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next)));
     }
 
     /** Inserts ids into both databases, and runs more work in the same transaction. */
@@ -153,50 +157,5 @@ public final class XaTransfers implements Workload
             found.put(table.consumer(), table.ids());
         }
         return found;
-    }
-
-    /** Stores a {@link LogPosition}, as the manual describes. */
-    private final class ByPosition implements OrderHandler
-    {
-        private final Map<Integer, LogPosition> stored = new HashMap<>();
-
-        @Override
-        public void seek(final Assignment assignment) throws Exception
-        {
-            final LogPosition position = Application.await(xa.position(Orders.logOf(assignment.partition())));
-            stored.put(assignment.partition(), position);
-            assignment.seek(position);
-        }
-
-        @Override
-        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
-        {
-            final LogPosition expected = stored.put(last.partition(), last.logPosition());
-            return ship(ids,
-                () -> xa.storeBranch().advance(Orders.logOf(last.partition()), expected, last.logPosition()));
-        }
-    }
-
-    /** Stores a sequence, as the manual of the last release describes. */
-    private final class BySequence implements OrderHandler
-    {
-        private final long[] stored = new long[Orders.PARTITIONS];
-
-        @Override
-        public void seek(final Assignment assignment) throws Exception
-        {
-            final int partition = assignment.partition();
-            stored[partition] = Application.await(xa.offset(Orders.logOf(partition)));
-            assignment.seek(Math.max(1, stored[partition]));
-        }
-
-        @Override
-        public boolean handle(final List<String> ids, final TopicRecord<String> last) throws Exception
-        {
-            final long expected = stored[last.partition()];
-            stored[last.partition()] = last.sequence() + 1;
-            return ship(ids,
-                () -> xa.storeBranch().advance(Orders.logOf(last.partition()), expected, last.sequence() + 1));
-        }
     }
 }
