@@ -5,7 +5,6 @@ import picocli.CommandLine.Command;
 
 import io.synod.tools.cli.CommandGroup;
 
-
 /** Reads the journal of a member without changing it. */
 @Command(
     name = "journal",
@@ -16,7 +15,4 @@ import io.synod.tools.cli.CommandGroup;
     })
 final class JournalCommand extends CommandGroup
 {
-    static final int SOUND = 0;
-    static final int DAMAGED = 1;
-    static final int USAGE = 2;
 }

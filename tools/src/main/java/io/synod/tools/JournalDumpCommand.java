@@ -2,28 +2,22 @@
 package io.synod.tools;
 
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.journal.InspectedRecord;
 import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.RecordDescriptor;
-import io.synod.tools.cli.ToolCommand;
 
 /** Prints the records of a journal. */
 @Command(
     name = "dump",
     description = "Prints one line per record, in the order written. Each batch is followed by its commands.",
     footer = {"", "Exit codes: 0 the journal is readable; 1 it is damaged; 2 usage error."})
-final class JournalDumpCommand extends ToolCommand implements Callable<Integer>
+final class JournalDumpCommand extends JournalTool
 {
-    @Mixin
-    private JournalOpener opener;
-
     @Option(
         names = "--from",
         paramLabel = "SLOT",
@@ -43,38 +37,35 @@ final class JournalDumpCommand extends ToolCommand implements Callable<Integer>
         {
             throw mistake(fromSlot < 0 ? "--from must not be negative" : "--limit must be at least 1");
         }
-        return opener.run(this::dump);
+        return super.call();
     }
 
-    private int dump(final JournalInspection journal, final PrintWriter out)
+    @Override
+    int run(final JournalInspection journal, final PrintWriter out)
     {
         if (!isJsonWanted)
         {
-            journal.scan(new Selection(new TextRecordPrinter(out), fromSlot, limit, out));
+            journal.scan(new Selection(new TextRecordPrinter(out), out));
             return JournalVerdict.print(journal, out);
         }
         final JsonRecordPrinter printer = new JsonRecordPrinter(out);
-        journal.scan(new Selection(printer, fromSlot, limit, out));
+        journal.scan(new Selection(printer, out));
         journal.damages().forEach(printer::onDamage);
         return JournalVerdict.print(journal, new PrintWriter(PrintWriter.nullWriter()));
     }
 
     /** Prints the selected records, up to the limit. */
-    private static final class Selection implements InspectionHandler
+    private final class Selection implements InspectionHandler
     {
         private static final int LINES_BETWEEN_CHECKS = 1000;
 
         private final RecordPrinter printer;
-        private final long fromSlot;
-        private final long limit;
         private final PrintWriter out;
         private long printed;
 
-        private Selection(final RecordPrinter printer, final long fromSlot, final long limit, final PrintWriter out)
+        private Selection(final RecordPrinter printer, final PrintWriter out)
         {
             this.printer = printer;
-            this.fromSlot = fromSlot;
-            this.limit = limit;
             this.out = out;
         }
 

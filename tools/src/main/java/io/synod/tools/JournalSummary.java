@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
+import java.io.PrintWriter;
 import java.util.Map;
 import java.util.TreeMap;
 
 import io.synod.journal.InspectedRecord;
 import io.synod.journal.InspectionHandler;
+import io.synod.journal.JournalInspection;
 import io.synod.journal.RecordDescriptor;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
+import io.synod.tools.cli.CommandText;
 
-/** Collects the numbers for {@code journal info}. */
+/** Collects and prints the counts and ranges of a journal's records. */
 final class JournalSummary implements InspectionHandler
 {
-    final Map<String, Long> recordsOfKind = new TreeMap<>();
+    private final Map<String, Long> recordsOfKind = new TreeMap<>();
+    /** The position at which the last record of each segment ends, by file name. */
     private final Map<String, Long> usedLimits = new TreeMap<>();
     private long records;
     private long promisedBallot = Ballot.NONE;
@@ -57,30 +61,24 @@ final class JournalSummary implements InspectionHandler
         return records;
     }
 
-    long promisedBallot()
+    void print(final JournalInspection journal, final PrintWriter out)
     {
-        return promisedBallot;
-    }
-
-    long decidedThrough()
-    {
-        return decidedThrough;
-    }
-
-    /** Bytes from the beginning of a segment to the end of its last record. */
-    long usedOf(final String file, final long segmentPosition)
-    {
-        return usedLimits.getOrDefault(file, segmentPosition) - segmentPosition;
-    }
-
-    String slots()
-    {
-        return lastSlot == 0 ? "none" : firstSlot + " to " + lastSlot;
-    }
-
-    String sequences()
-    {
-        return lastSequence == 0 ? "none" : firstSequence + " to " + lastSequence;
+        CommandText.printField(out, "tail", journal.tailPosition());
+        CommandText.printField(out, "durable", journal.durablePosition());
+        CommandText.printField(out, "promised ballot", Ballot.toString(promisedBallot));
+        CommandText.printField(out, "slots", lastSlot == 0 ? "none" : firstSlot + " to " + lastSlot);
+        CommandText.printField(out, "decided through", decidedThrough + " or more");
+        CommandText.printField(out, "sequences", lastSequence == 0 ? "none" : firstSequence + " to " + lastSequence);
+        CommandText.printField(out, "records", records);
+        recordsOfKind.forEach((kind, count) -> CommandText.printField(out, "  " + kind, count));
+        CommandText.printField(
+            out, "segments", journal.segments().size() + " of " + journal.segmentLength() + " bytes");
+        for (final JournalInspection.SegmentFile file : journal.segments())
+        {
+            final long used = usedLimits.getOrDefault(file.name(), file.position()) - file.position();
+            out.println("  " + file.name() + "  positions " + file.position() + " to " + file.limit() +
+                "  used " + used);
+        }
     }
 
     private void onEntry(final Entry entry)

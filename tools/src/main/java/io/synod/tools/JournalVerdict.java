@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalDamage;
 import io.synod.journal.JournalInspection;
+import io.synod.tools.cli.Exit;
 
 /** Prints what is damaged in a journal, where, and what that means. */
 final class JournalVerdict
@@ -17,13 +18,13 @@ final class JournalVerdict
     /** Prints the damage in a journal that was scanned to its end, if there is any. Returns the exit code. */
     static int print(final JournalInspection journal, final PrintWriter out)
     {
-        int exitCode = JournalCommand.SOUND;
+        int exitCode = Exit.OK;
         for (final JournalDamage damage : journal.damages())
         {
             out.println(describe(damage, journal));
             if (damage.kind() == JournalDamage.Kind.ENTRY_LOST || damage.kind() == JournalDamage.Kind.MEMBER_LOST)
             {
-                exitCode = JournalCommand.DAMAGED;
+                exitCode = Exit.FINDING;
             }
         }
         if (journal.isMarkDamaged())

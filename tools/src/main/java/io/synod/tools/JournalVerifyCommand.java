@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
-import io.synod.tools.cli.ToolCommand;
-
+import io.synod.journal.JournalInspection;
+import io.synod.tools.cli.Exit;
 
 /** Checks every checksum of a journal. */
 @Command(
@@ -18,28 +17,22 @@ import io.synod.tools.cli.ToolCommand;
     footer = {
         "", "Exit codes: 0 intact, or only a torn tail from a crash; 1 damaged; 2 usage error."
     })
-final class JournalVerifyCommand extends ToolCommand implements Callable<Integer>
+final class JournalVerifyCommand extends JournalTool
 {
-    @Mixin
-    private JournalOpener opener;
-
     @Override
-    public Integer call()
+    int run(final JournalInspection journal, final PrintWriter out)
     {
-        return opener.run((journal, out) ->
+        final JournalSummary summary = new JournalSummary();
+        journal.scan(summary);
+        final int exitCode = JournalVerdict.print(journal, out);
+        out.println((exitCode == Exit.OK ? "sound: " : "damaged: ") + summary.records() + " records in " +
+            journal.segments().size() + " segments, up to position " + journal.tailPosition());
+        final Path logs = directory().resolveSibling("logs");
+        if (Files.isDirectory(logs))
         {
-            final JournalSummary summary = new JournalSummary();
-            journal.scan(summary);
-            final int exitCode = JournalVerdict.print(journal, out);
-            out.println((exitCode == JournalCommand.SOUND ? "sound: " : "damaged: ") + summary.records() +
-                " records in " + journal.segments().size() + " segments, up to position " + journal.tailPosition());
-            final Path logs = opener.directory().resolveSibling("logs");
-            if (Files.isDirectory(logs))
-            {
-                out.flush();
-                complain("only the main log was verified: for the named logs, run this on each directory in " + logs);
-            }
-            return exitCode;
-        });
+            out.flush();
+            complain("only the main log was verified: for the named logs, run this on each directory in " + logs);
+        }
+        return exitCode;
     }
 }

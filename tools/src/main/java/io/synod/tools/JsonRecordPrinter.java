@@ -3,7 +3,6 @@ package io.synod.tools;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
@@ -89,36 +88,16 @@ final class JsonRecordPrinter implements RecordPrinter
         json.writeNumberField("checksum", Integer.toUnsignedLong(entry.checksum()));
         json.writeNumberField("bodyPosition", record.bodyPosition());
         json.writeBooleanField("hasItsBody", record.hasItsBody());
-        if (record.hasItsBody() && RecordDescriptor.hasBody(record.kind()) && BatchIterator.isWalkable(entry))
+        if (JournaledCommand.areIn(record))
         {
-            json.writeArrayFieldStart("commands");
-            BatchIterator.run(entry, (sequence, sessionId, requestId, length, prefix) ->
-                writeCommand(json, sequence, sessionId, requestId, length, prefix));
-            json.writeEndArray();
-        }
-    }
-
-    private static void writeCommand(
-        final JsonGenerator json,
-        final long sequence,
-        final long sessionId,
-        final long requestId,
-        final int length,
-        final String prefix)
-    {
-        try
-        {
-            json.writeStartObject();
-            json.writeNumberField("sequence", sequence);
-            json.writeNumberField("session", sessionId);
-            json.writeNumberField("request", requestId);
-            json.writeNumberField("length", length);
-            json.writeStringField("prefix", prefix);
-            json.writeEndObject();
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
+            JsonLines.writeArray(json, "commands", JournaledCommand.allOf(entry), (item, command) ->
+            {
+                item.writeNumberField("sequence", command.sequence());
+                item.writeNumberField("session", command.sessionId());
+                item.writeNumberField("request", command.requestId());
+                item.writeNumberField("length", command.length());
+                item.writeStringField("prefix", command.prefix());
+            });
         }
     }
 }

@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import io.synod.simulator.Fault;
 import io.synod.simulator.FaultPlan;
 import io.synod.simulator.Replays;
 import io.synod.simulator.Scenario;
@@ -46,7 +43,7 @@ import io.synod.tools.nodes.NodeSeeds;
         "Exit codes: 0 no bug was found; 2 usage error; 128 a cluster stopped making progress (liveness); 129 an " +
             "invariant was violated (safety); 130 a run was not reproducible."
     })
-final class SimulateCommand extends ToolCommand implements Callable<Integer>
+final class SimulateCommand extends ToolCommand
 {
     private static final int LIVENESS = 128;
     private static final int SAFETY = 129;
@@ -100,9 +97,9 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     @Override
     public Integer call()
     {
-        check("--seeds", seeds);
-        check("--seconds", seconds);
-        check("--threads", (long)threads);
+        requirePositive("--seeds", seeds);
+        requirePositive("--seconds", seconds);
+        requirePositive("--threads", (long)threads);
         final boolean isSingle = seed != null && seconds == null && (seeds == null || seeds == 1);
         if (!isSingle && (isTraceWanted || kept != null))
         {
@@ -112,18 +109,17 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         {
             return isSingle ? runOne() : runMany(List.of(Scenario.values()));
         }
-        if ("transactions".equals(scenarioName))
+        return switch (scenarioName)
         {
-            return runWorkloads(TransactionSeeds::run, isSingle);
-        }
-        if ("snapshot-reads".equals(scenarioName))
-        {
-            return runWorkloads(SnapshotSeeds::run, isSingle);
-        }
-        if ("nodes".equals(scenarioName))
-        {
-            return runWorkloads(NodeSeeds::run, isSingle);
-        }
+            case "transactions" -> runWorkloads(TransactionSeeds::run, isSingle);
+            case "snapshot-reads" -> runWorkloads(SnapshotSeeds::run, isSingle);
+            case "nodes" -> runWorkloads(NodeSeeds::run, isSingle);
+            default -> runScenario(isSingle);
+        };
+    }
+
+    private int runScenario(final boolean isSingle)
+    {
         final Scenario scenario = Stream.of(Scenario.values()).filter(each -> each.toString().equals(scenarioName))
             .findAny()
             .orElseThrow(() -> mistake("--scenario=" + scenarioName +
@@ -139,10 +135,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
     private int runWorkloads(
         final BiFunction<Long, Consumer<String>, TransactionSeeds.Result> runs, final boolean isSingle)
     {
-        if (kept != null)
-        {
-            throw mistake("--keep works only with --scenario faults");
-        }
+        rejectKeep();
         final long fromSeed = firstSeed();
         System.out.println("seeds from " + fromSeed);
         final TransactionSearch search = new TransactionSearch(
@@ -172,12 +165,17 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         return seconds != null ? seconds : seeds != null || seed != null ? Integer.MAX_VALUE : 10;
     }
 
-    private int runOne(final Scenario scenario)
+    private void rejectKeep()
     {
         if (kept != null)
         {
             throw mistake("--keep works only with --scenario faults");
         }
+    }
+
+    private int runOne(final Scenario scenario)
+    {
+        rejectKeep();
         if (!scenario.allows(seed))
         {
             throw mistake("--seed=" + seed + " gives members different priorities, which --scenario " + scenario +
@@ -191,26 +189,14 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         return report.isFailure() ? failed(scenario, report, false) : 0;
     }
 
-    private void check(final String option, final Long value)
-    {
-        if (value != null && value < 1)
-        {
-            throw mistake(option + "=" + value + " must be at least 1");
-        }
-    }
-
     private int runOne()
     {
-        final Set<Integer> numbers = kept == null ? null : new HashSet<>(kept);
-        final SimReport report = SimRun.run(
-            SimOptions.draw(seed),
-            number -> numbers == null || numbers.contains(number),
-            isTraceWanted ? System.out::println : null);
+        final IntPredicate isKept = number -> kept == null || kept.contains(number);
+        final SimReport report = SimRun.run(SimOptions.draw(seed), isKept, isTraceWanted ? System.out::println : null);
         if (!isTraceWanted)
         {
             System.out.println(SimOptions.draw(seed));
-            FaultPlan.draw(SimOptions.draw(seed), number -> numbers == null || numbers.contains(number))
-                .forEach(fault -> System.out.println(describe(fault)));
+            printFaults(seed, isKept);
             System.out.println(report);
         }
         return report.isFailure() ? failed(Scenario.FAULTS, report, kept == null) : 0;
@@ -265,8 +251,7 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
             final List<Integer> enough = Shrinker.shrink(report, MAX_SHRINK_RUNS);
             final String numbers = enough.stream().map(String::valueOf).collect(Collectors.joining(","));
             System.out.println("Smallest set of faults that reproduces it:");
-            FaultPlan.draw(SimOptions.draw(report.seed()), enough::contains)
-                .forEach(fault -> System.out.println(describe(fault)));
+            printFaults(report.seed(), enough::contains);
             System.out.println("./synod simulate --seed " + report.seed());
             System.out.println("./synod simulate --trace --seed " + report.seed() + " --keep " +
                 (numbers.isEmpty() ? "-1" : numbers));
@@ -278,9 +263,10 @@ final class SimulateCommand extends ToolCommand implements Callable<Integer>
         return report.invariant().startsWith("V") && !"Verify".equals(report.invariant()) ? LIVENESS : SAFETY;
     }
 
-    private static String describe(final Fault fault)
+    private static void printFaults(final long seed, final IntPredicate isKept)
     {
-        return "  fault " + fault.number() + " at " + fault.timeNs() / 1_000_000 + " ms: " + fault.kind() +
-            " member " + fault.member() + " other " + fault.other() + " amount " + fault.amount();
+        FaultPlan.draw(SimOptions.draw(seed), isKept).forEach(fault -> System.out.println(
+            "  fault " + fault.number() + " at " + fault.timeNs() / 1_000_000 + " ms: " + fault.kind() +
+            " member " + fault.member() + " other " + fault.other() + " amount " + fault.amount()));
     }
 }

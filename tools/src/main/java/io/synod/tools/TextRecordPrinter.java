@@ -35,11 +35,11 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
         {
             out.println("    the body is damaged: checksum mismatch");
         }
-        else if (RecordDescriptor.hasBody(record.kind()) && BatchIterator.isWalkable(entry))
+        else if (JournaledCommand.areIn(record))
         {
-            BatchIterator.run(entry, (sequence, sessionId, requestId, length, prefix) -> out.println(
-                "    " + sequence + " session " + sessionId + " request " + requestId + " length " + length + " \"" +
-                    prefix + '"'));
+            JournaledCommand.allOf(entry).forEach(command -> out.println(
+                "    " + command.sequence() + " session " + command.sessionId() + " request " + command.requestId() +
+                " length " + command.length() + " \"" + command.prefix() + '"'));
         }
     }
 

@@ -4,7 +4,6 @@ package io.synod.tools.backup;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,12 +11,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.TypeConversionException;
@@ -28,14 +25,12 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.Options;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
-import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 
 /** Copies the logs of a running cluster into a file, a directory or a stream. */
 @Command(
@@ -61,13 +56,13 @@ import io.synod.tools.cli.ToolCommand;
         "Exit codes: 0 the backup was written; 1 no member could supply it, or the disk is full; 2 usage error; 3 no " +
             "member responds; 5 the backup was written, but lacks logs or a consistent cut."
     })
-public final class BackupCommand extends ToolCommand implements Callable<Integer>
+public final class BackupCommand extends ClientCommand
 {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String STANDARD_OUTPUT = "-";
 
     /** Some programs that upload a backup retry for minutes before they continue reading. */
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(5);
+    private static final long READER_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long MIN_RATE = 1L << 16;
     private static final long MAX_RATE = 1L << 40;
@@ -105,9 +100,6 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     private record Destination(BackupFolder folder, Path target, BackupWriter single, BackupOutput pipe)
     {
     }
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(
         paramLabel = "FILE",
@@ -162,14 +154,15 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
     @Override
     public Integer call() throws InterruptedException
     {
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         final BackupFolder folder = kept == null ? null : new BackupFolder(file, config.clusterName(), kept);
         final Path target = folder == null ? file : folder.fileOf(Instant.now());
-        refuseMistakes();
+        checkOptions();
         // If the backup is a directory, the single-file writer stays empty, and only its lock is used.
         try (StopSignal stop = new StopSignal();
             BackupOutput pipe = isPiped() ?
-                new PipedBackup(new FileOutputStream(FileDescriptor.out), StandardOutput::sync, PATIENCE_NS) : null;
+                new PipedBackup(new FileOutputStream(FileDescriptor.out), StandardOutput::sync, READER_TIMEOUT_NS) :
+                null;
             BackupWriter single = isPiped() ? new BackupWriter(nameOf(target), pipe) :
                 folder == null ? BackupWriter.create(target, isReplacing) : folder.create(target))
         {
@@ -189,21 +182,19 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         throws IOException, InterruptedException
     {
         final List<ClusterAdmin.Answer> answers;
-        final ClientConfig present;
+        final ClientConfig current;
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
             answers = ask(admin, stop);
-            present = admin.config();
+            current = admin.config();
         }
         if (answers.isEmpty())
         {
-            return complain(TimeoutDiagnosis.probe(config).causeOr(
-                "no member of " + config.members() + " responds; run 'synod doctor' to find the cause"),
-                Exit.UNREACHABLE);
+            return unreachable("no member of " + config.members() + " responds; run 'synod doctor' to find the cause");
         }
-        if (memberId != null && !present.members().contains(memberId))
+        if (memberId != null && !current.members().contains(memberId))
         {
-            throw new ConfigException("--from=" + memberId + " must be the id of one of " + present.members());
+            throw new ConfigException("--from=" + memberId + " must be the id of one of " + current.members());
         }
         if (memberId != null && answers.stream().noneMatch(answer -> answer.address().memberId() == memberId))
         {
@@ -212,7 +203,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         // The number of logs in a status may be stale, so check only whether named logs are enabled.
         final boolean isSet = !names.isEmpty() ||
             (!isMainOnly && answers.stream().anyMatch(answer -> answer.status().namedLogs != null));
-        try (ClusterBackup backup = new ClusterBackup(present,
+        try (ClusterBackup backup = new ClusterBackup(current,
             new ClusterBackup.Settings(isSet, names, memberId, rate, timeoutNs), this::complain, stop::isAsked))
         {
             if (isSet)
@@ -239,23 +230,18 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         try (PartialSet directory = new PartialSet(to.target, partial, isReplacing))
         {
             final BackupSet set = backup.copyTo(directory);
-            final boolean isApart = !set.isComplete() && (to.folder != null || Files.exists(to.target));
-            final Path written = isApart ? BackupFolder.incomplete(to.target) : to.target;
+            final boolean isKeptSeparate = !set.isComplete() && (to.folder != null || Files.exists(to.target));
+            final Path written = isKeptSeparate ? BackupFolder.incomplete(to.target) : to.target;
             directory.finish(set, written, isReplacing);
             return report(backup, set, set.describe(backup.length()), to.folder, written);
         }
     }
 
     private int report(
-        final ClusterBackup backup,
-        final BackupSet set,
-        final String contents,
-        final BackupFolder folder,
+        final ClusterBackup backup, final BackupSet set, final String contents, final BackupFolder folder,
         final Path written)
     {
-        final PrintWriter messages = isPiped() ? commandLine().getErr() : out();
-        messages.println(nameOf(written) + ": " + contents);
-        messages.flush();
+        (isPiped() ? commandLine().getErr() : out()).println(nameOf(written) + ": " + contents);
         BackupMessages.gapsIn(set).forEach(gap -> complain("warning: in this backup, " + gap.problem()));
         if (set.isComplete())
         {
@@ -271,7 +257,7 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
             "backup", Exit.INCOMPLETE);
     }
 
-    private void refuseMistakes()
+    private void checkOptions()
     {
         if (!names.isEmpty() && isMainOnly)
         {
@@ -319,10 +305,10 @@ public final class BackupCommand extends ToolCommand implements Callable<Integer
         return answering;
     }
 
-    private boolean isEnough(final List<ClusterAdmin.Answer> answering, final ClientConfig present)
+    private boolean isEnough(final List<ClusterAdmin.Answer> answering, final ClientConfig current)
     {
         return answering.stream().anyMatch(answer ->
-            memberId == null || answer.address().memberId() == memberId || !present.members().contains(memberId));
+            memberId == null || answer.address().memberId() == memberId || !current.members().contains(memberId));
     }
 
     private int removeOld(final BackupFolder folder, final Path newest)

@@ -5,11 +5,12 @@ import picocli.CommandLine.Command;
 
 /** A command that only groups subcommands. Without one, it prints its usage. */
 @Command(synopsisSubcommandLabel = "COMMAND")
-public abstract class CommandGroup extends ToolCommand implements Runnable
+public abstract class CommandGroup extends ToolCommand
 {
     @Override
-    public final void run()
+    public Integer call()
     {
         commandLine().usage(out());
+        return Exit.OK;
     }
 }

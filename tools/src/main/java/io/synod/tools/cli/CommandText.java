@@ -1,16 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
+import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
 
 import org.agrona.DirectBuffer;
 
-/** Formats a command as readable text. Other bytes are escaped, so that a command stays on one line. */
+/** Formats what commands print: tables, and bytes as readable text that stays on one line. */
 public final class CommandText
 {
+    private static final HexFormat ESCAPES = HexFormat.of().withPrefix("\\x");
+
     private CommandText()
     {
     }
@@ -27,10 +33,7 @@ public final class CommandText
     {
         try
         {
-            return StandardCharsets.UTF_8.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT)
-                .decode(ByteBuffer.wrap(bytes)).toString();
+            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         }
         catch (final CharacterCodingException ex)
         {
@@ -53,7 +56,7 @@ public final class CommandText
                 }
                 else
                 {
-                    escaped.append(String.format("\\x%02x", b));
+                    ESCAPES.formatHex(escaped, new byte[]{b});
                 }
             }
         }
@@ -76,10 +79,35 @@ public final class CommandText
         }
         else
         {
-            for (final byte b : Character.toString(point).getBytes(StandardCharsets.UTF_8))
-            {
-                escaped.append(String.format("\\x%02x", b));
-            }
+            ESCAPES.formatHex(escaped, Character.toString(point).getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Prints a name and a value, so that the values of consecutive lines are aligned. */
+    public static void printField(final PrintWriter out, final String name, final Object value)
+    {
+        out.println(String.format("%-16s %s", name, value));
+    }
+
+    /** The name of a constant, in lower case. */
+    public static String wordOf(final Enum<?> constant)
+    {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Lays out rows in columns that fit their longest cell. A column is aligned left, unless {@code alignment} has a
+     * {@code >} at its index.
+     */
+    public static List<String> table(final List<List<String>> rows, final String alignment)
+    {
+        final StringJoiner format = new StringJoiner("  ");
+        for (int i = 0; i < rows.get(0).size(); i++)
+        {
+            final int column = i;
+            final int width = rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
+            format.add((alignment.startsWith(">", column) ? "%" : "%-") + width + "s");
+        }
+        return rows.stream().map(row -> String.format(format.toString(), row.toArray()).stripTrailing()).toList();
     }
 }

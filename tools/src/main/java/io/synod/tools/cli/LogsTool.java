@@ -1,17 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.NamedLogs;
@@ -22,11 +17,8 @@ import io.synod.node.SynodClient;
 import io.synod.support.Causes;
 
 /** The base of the commands that use several named logs: a client, a timeout, and the exit codes of failures. */
-public abstract class LogsTool extends ToolCommand implements Callable<Integer>
+public abstract class LogsTool extends ClientCommand
 {
-    @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
-
     @Option(
         names = "--timeout",
         paramLabel = "TIME",
@@ -42,7 +34,7 @@ public abstract class LogsTool extends ToolCommand implements Callable<Integer>
     @Override
     public final Integer call() throws InterruptedException
     {
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         try (SynodClient client = SynodClient.connect(config))
         {
             connected = client;
@@ -56,15 +48,10 @@ public abstract class LogsTool extends ToolCommand implements Callable<Integer>
         {
             return switch (ex.reason())
             {
-                case TIMED_OUT, UNREACHABLE, NO_LEADER ->
-                    complain(TimeoutDiagnosis.probe(config).causeOr(ex.getMessage()), Exit.UNREACHABLE);
+                case TIMED_OUT, UNREACHABLE, NO_LEADER -> unreachable(ex.getMessage());
                 case NOT_PERMITTED -> complain(ex.getMessage(), Exit.USAGE);
                 default -> complain(ex.getMessage());
             };
-        }
-        finally
-        {
-            out().flush();
         }
     }
 
@@ -109,13 +96,6 @@ public abstract class LogsTool extends ToolCommand implements Callable<Integer>
     /** Prints rows in columns that fit their longest cell. */
     public final void printTable(final List<List<String>> rows)
     {
-        final int[] widths = new int[rows.get(0).size()];
-        Arrays.setAll(widths, column -> rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0));
-        for (final List<String> row : rows)
-        {
-            out().println(IntStream.range(0, widths.length)
-                .mapToObj(column -> row.get(column) + " ".repeat(widths[column] - row.get(column).length()))
-                .collect(Collectors.joining("  ")).stripTrailing());
-        }
+        CommandText.table(rows, "").forEach(out()::println);
     }
 }

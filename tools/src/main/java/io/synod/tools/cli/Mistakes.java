@@ -53,7 +53,6 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
             {
                 error.printStackTrace(err);
             }
-            err.flush();
         }
         catch (final OutOfMemoryError again)
         {
@@ -72,7 +71,6 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         {
             problem.printStackTrace(err);
         }
-        err.flush();
         return exitCodeOf(problem, commandLine);
     }
 
@@ -90,7 +88,6 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
             err.println("Commands are read from standard input or --file: echo hello | " + name + " --members ...");
         }
         err.println("'" + name + " --help' lists the options.");
-        err.flush();
         return Exit.USAGE;
     }
 
@@ -133,10 +130,8 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         }
         catch (final Throwable ex)
         {
-            final PrintWriter err = commandLine.getErr();
-            err.println(commandLine.getCommandSpec().qualifiedName() + ": the member did not stop cleanly: " +
-                messageOf(ex));
-            err.flush();
+            commandLine.getErr().println(
+                commandLine.getCommandSpec().qualifiedName() + ": the member did not stop cleanly: " + messageOf(ex));
             return exitCodeOf(ex, commandLine);
         }
     }

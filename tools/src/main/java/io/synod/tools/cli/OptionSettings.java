@@ -85,7 +85,6 @@ public class OptionSettings
         final PrintWriter err = spec.commandLine().getErr();
         settings.keySet().stream().filter(isIgnored)
             .forEach(name -> err.println(command + ": warning: --set " + name + " is ignored " + reason));
-        err.flush();
     }
 
     private Properties overridden(final Properties properties, final Map<String, String> commandLine)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
+import java.io.BufferedWriter;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.FilterOutputStream;
@@ -49,6 +50,23 @@ public final class StandardOutput extends FilterOutputStream
         }
         err.println(command.getCommandName() + ": the output cannot be written: " + output.problem.getMessage());
         return exitCode == Exit.OK ? Exit.FINDING : exitCode;
+    }
+
+    /**
+     * Wraps a writer in a buffer, for a command that prints many lines. Unlike with a plain nested {@link PrintWriter},
+     * the result's {@code checkError} also reports errors of the underlying writer, such as a closed pipe.
+     */
+    public static PrintWriter buffered(final PrintWriter below)
+    {
+        return new PrintWriter(new BufferedWriter(below))
+        {
+            @Override
+            public boolean checkError()
+            {
+                flush();
+                return below.checkError();
+            }
+        };
     }
 
     private static PrintWriter writer(final OutputStream stream)

@@ -2,6 +2,7 @@
 package io.synod.tools.cli;
 
 import java.io.PrintWriter;
+import java.util.concurrent.Callable;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -9,9 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The base of all commands: help, version, and error reporting. */
+/**
+ * The base of all commands: help, version, and error reporting. {@link #call} returns the exit code. The writers for
+ * standard output and error flush each line.
+ */
 @Command(mixinStandardHelpOptions = true, versionProvider = ToolVersion.class, abbreviateSynopsis = true)
-public abstract class ToolCommand
+public abstract class ToolCommand implements Callable<Integer>
 {
     @Spec
     private CommandSpec spec;
@@ -37,7 +41,6 @@ public abstract class ToolCommand
     {
         final PrintWriter err = commandLine().getErr();
         err.println(spec.qualifiedName() + ": " + line);
-        err.flush();
         return exitCode;
     }
 
@@ -53,6 +56,15 @@ public abstract class ToolCommand
             {
                 complain("warning: " + option + " is ignored " + reason);
             }
+        }
+    }
+
+    /** Throws a usage error if an option is below 1. The value is null if the option was not given. */
+    protected final void requirePositive(final String option, final Long value)
+    {
+        if (value != null && value < 1)
+        {
+            throw mistake(option + "=" + value + " must be at least 1");
         }
     }
 

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,7 +30,7 @@ import io.synod.tools.cli.ToolCommand;
  * <p>
  * The standard output has only the command's own few lines, which scripts read. The log goes to the standard error.
  */
-public abstract class GatewayCommand extends ToolCommand implements Callable<Integer>, ServiceCommand
+public abstract class GatewayCommand extends ToolCommand implements ServiceCommand
 {
     /** The end of the help text of {@code --listen}. */
     protected static final String LISTEN_HELP =
@@ -106,7 +105,6 @@ public abstract class GatewayCommand extends ToolCommand implements Callable<Int
     private void say(final String line)
     {
         out().println(name() + ": " + line);
-        out().flush();
     }
 
     /** Chooses among the three modes, and prints the command's lines. */

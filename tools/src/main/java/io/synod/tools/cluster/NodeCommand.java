@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +43,7 @@ import static io.synod.tools.cluster.GatewayFlags.with;
             "from the cluster; 75 see --service; 127 a disk failure or an internal error, which 'synod status --dir " +
             "DIR' shows."
     })
-public final class NodeCommand extends ToolCommand implements Callable<Integer>, ServiceCommand
+public final class NodeCommand extends ToolCommand implements ServiceCommand
 {
     @Option(
         names = "--durability",
@@ -171,20 +170,7 @@ public final class NodeCommand extends ToolCommand implements Callable<Integer>,
     @Override
     public Integer call() throws InterruptedException
     {
-        final Server server = new Server(commandLine(), out(), new Server.Front()
-        {
-            @Override
-            public ServerOptions readOptions()
-            {
-                return NodeCommand.this.readOptions();
-            }
-
-            @Override
-            public void onListening(final GatewayKind kind, final String endpoint, final NodeLogFormat log)
-            {
-                log.sayListening(kind, endpoint);
-            }
-        });
+        final Server server = new Server(commandLine(), out(), this::readOptions);
         if (isTiedToStdin)
         {
             Daemon.start("synod-stdin", () ->

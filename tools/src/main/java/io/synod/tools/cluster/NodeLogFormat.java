@@ -61,10 +61,6 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     private void print(final Instant time, final Level level, final String text)
     {
         final String name = Level.SEVERE.equals(level) ? "ERROR" : level.getName();
-        synchronized (out)
-        {
-            out.println(String.format("%s %-7s %s", TIME.format(time), name, text.replaceAll("\\R+", " ")));
-            out.flush();
-        }
+        out.println(String.format("%s %-7s %s", TIME.format(time), name, text.replaceAll("\\R+", " ")));
     }
 }

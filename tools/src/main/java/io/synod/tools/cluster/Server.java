@@ -43,7 +43,10 @@ final class Server
         ServerOptions readOptions();
 
         /** Reports that a gateway accepts connections. */
-        void onListening(GatewayKind kind, String endpoint, NodeLogFormat log);
+        default void onListening(final GatewayKind kind, final String endpoint, final NodeLogFormat log)
+        {
+            log.sayListening(kind, endpoint);
+        }
 
         /** Whether the member is a temporary one for a first trial, and so is not announced in the log. */
         default boolean isTrial()
@@ -291,7 +294,6 @@ final class Server
             {
                 err.println(command + ": for the stack trace, run: synod status --dir " + config.dataDirectory());
             }
-            err.flush();
             return true;
         }
         catch (final OutOfMemoryError ex)

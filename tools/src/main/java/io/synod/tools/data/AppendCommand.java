@@ -6,7 +6,6 @@ import java.io.FileNotFoundException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
@@ -17,15 +16,14 @@ import io.synod.Appender;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.LogChoice;
-import io.synod.tools.cli.Output;
+import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 
 /** Appends lines as commands. */
 @Command(
@@ -45,11 +43,8 @@ import io.synod.tools.cli.ToolCommand;
         "Exit codes: 0 every line was appended; 1 a line was refused or has an unknown outcome; 2 usage " +
             "error; 3 no leader was found, and nothing was appended."
     })
-public final class AppendCommand extends ToolCommand implements Callable<Integer>
+public final class AppendCommand extends ClientCommand
 {
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
-
     @Mixin
     private LogChoice log = new LogChoice();
 
@@ -78,24 +73,18 @@ public final class AppendCommand extends ToolCommand implements Callable<Integer
     public Integer call() throws InterruptedException
     {
         final Pacer pacer = new Pacer(rate == null ? 0 : Pacer.rateOf(rate));
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         final LineFeed lines = LineFeed.of(open());
         final PrintWriter err = commandLine().getErr();
         try (StopSignal stop = new StopSignal();
-            LinePrinter printer = new LinePrinter(Output.buffered(out()), stop::isAsked);
+            LinePrinter printer = new LinePrinter(StandardOutput.buffered(out()), stop::isAsked);
             SynodClient client = SynodClient.connect(config))
         {
             final Appender appender = log.of(client, config, timeoutNs).newAppender();
             final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
                 timeoutNs, stop::isAsked, () -> TimeoutDiagnosis.probe(config));
             final int exitCode = run.run();
-            if (lines.problem() != null)
-            {
-                err.println("synod append: " + lines.problem().getMessage());
-                err.flush();
-                return Exit.FINDING;
-            }
-            return exitCode;
+            return lines.problem() == null ? exitCode : complain(lines.problem().getMessage());
         }
     }
 

@@ -239,7 +239,6 @@ final class AppendRun implements AckHandler
     private void report(final String line)
     {
         err.println(line);
-        err.flush();
     }
 
     private boolean hasTimedOut()

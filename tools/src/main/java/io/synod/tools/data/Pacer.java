@@ -38,14 +38,9 @@ public final class Pacer
         }
         catch (final NumberFormatException ex)
         {
-            throw refusal(text);
+            // Reported below, like a number that is out of range.
         }
-        throw refusal(text);
-    }
-
-    private static ConfigException refusal(final String text)
-    {
-        return new ConfigException("--rate " + text + " must be a positive rate per second, for example 1000/s");
+        throw new ConfigException("--rate " + text + " must be a positive rate per second, for example 1000/s");
     }
 
     /** Starts: the first command is due now. */

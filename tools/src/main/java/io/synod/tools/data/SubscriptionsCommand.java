@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
@@ -17,13 +16,12 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.NamedPosition;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.JsonLines;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
-import io.synod.tools.status.StatusJson;
 import io.synod.transport.keys.KeyFile;
 
 /** Lists, removes and reassigns named subscriptions. */
@@ -52,7 +50,7 @@ import io.synod.transport.keys.KeyFile;
         "Exit codes: 0 success; 1 no subscription has this name, or the leader's release cannot list them; 2 wrong " +
             "usage or a missing right; 3 no leader responds."
     })
-public final class SubscriptionsCommand extends ToolCommand implements Callable<Integer>
+public final class SubscriptionsCommand extends ClientCommand
 {
     private static final String ROW = "%-24s %14s %14s  %s";
 
@@ -61,9 +59,6 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         paramLabel = "ACTION",
         description = "'remove NAME' or 'assign NAME CLIENT'. Without an action, all subscriptions are listed.")
     private List<String> words = List.of();
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
     private LogChoice log = new LogChoice();
@@ -91,7 +86,7 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         {
             warnIgnored("with '" + words.get(0) + "': only the list is printed as JSON", "--json");
         }
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         final Duration timeout = Duration.ofNanos(timeoutNs);
         try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
@@ -112,7 +107,7 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
             }
             catch (final IllegalStateException cannotList)
             {
-                return words.isEmpty() ? complain(cannotList.getMessage(), Exit.FINDING) : remove(admin, words.get(1));
+                return words.isEmpty() ? complain(cannotList.getMessage()) : remove(admin, words.get(1));
             }
             if (all == null)
             {
@@ -137,7 +132,13 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
         final PrintWriter out = out();
         if (isJsonWanted)
         {
-            StatusJson.printSubscriptions(out, all);
+            JsonLines.printAll(out, all, (json, position) ->
+            {
+                json.writeStringField("name", position.name());
+                json.writeNumberField("nextSequence", position.nextSequence());
+                json.writeNumberField("behind", position.behind());
+                json.writeNumberField("savedAgoNs", position.savedAgo().toNanos());
+            });
         }
         else if (all.isEmpty())
         {
@@ -150,7 +151,6 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
                 StatusFormat.number(position.nextSequence()), StatusFormat.number(position.behind()),
                 StatusFormat.duration(Math.max(0, position.savedAgo().toSeconds())) + " ago")));
         }
-        out.flush();
         return Exit.OK;
     }
 
@@ -189,6 +189,6 @@ public final class SubscriptionsCommand extends ToolCommand implements Callable<
 
     private int unknown(final String name)
     {
-        return complain("there is no subscription '" + name + "'; 'synod subscriptions' lists them", Exit.FINDING);
+        return complain("there is no subscription '" + name + "'; 'synod subscriptions' lists them");
     }
 }

@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
@@ -18,15 +17,14 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.protocol.SubscriptionDescriptor;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
-import io.synod.tools.cli.Output;
 import io.synod.tools.cli.SinceOption;
+import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 
 /** Prints the commands of the log. */
 @Command(
@@ -47,13 +45,10 @@ import io.synod.tools.cli.ToolCommand;
         "Exit codes: 0 all commands were printed; 1 the members stopped responding, the next command was " +
             "truncated, or the cluster could not find or save the position; 2 usage error; 3 no member responds."
     })
-public final class TailCommand extends ToolCommand implements Callable<Integer>
+public final class TailCommand extends ClientCommand
 {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String FIRST = "first";
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
     private LogChoice log = new LogChoice();
@@ -101,7 +96,7 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
     public Integer call() throws InterruptedException
     {
         final long fromSequence = fromSequence();
-        checkAtLeastOne("--limit", limit);
+        requirePositive("--limit", limit);
         if (from != null && since != null)
         {
             throw mistake("--from and --since both set the start: use one of them");
@@ -111,15 +106,14 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
             throw mistake("--name must have 1 to " + SubscriptionDescriptor.MAX_NAME_LENGTH +
                 " printable ASCII characters and no spaces");
         }
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         try (StopSignal stop = new StopSignal())
         {
-            final long endSequence = endOfOrder(config, stop);
+            final long endSequence = lastDecidedSequence(config, stop);
             if (endSequence < 0)
             {
-                final String hint = "no member of " + config.members() + " responds; run 'synod doctor' to find the " +
-                    "cause. Keys: " + StatusFormat.perhaps(config.transport().keys());
-                return complain(TimeoutDiagnosis.probe(config).causeOr(hint), Exit.UNREACHABLE);
+                return unreachable("no member of " + config.members() + " responds; run 'synod doctor' to find the " +
+                    "cause. Keys: " + StatusFormat.perhaps(config.transport().keys()));
             }
             final int exitCode = print(config, fromSequence, endSequence, stop);
             if (exitCode != Exit.OK)
@@ -139,7 +133,7 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
         try
         {
             final long sequence = Long.parseLong(from);
-            checkAtLeastOne("--from", sequence);
+            requirePositive("--from", sequence);
             return sequence;
         }
         catch (final NumberFormatException ex)
@@ -148,16 +142,8 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
         }
     }
 
-    private void checkAtLeastOne(final String option, final long value)
-    {
-        if (value < 1)
-        {
-            throw mistake(option + "=" + value + " must be at least 1");
-        }
-    }
-
     /** The greatest decided sequence that a member reports; -1 if none answers. */
-    private long endOfOrder(final ClientConfig config, final StopSignal stop) throws InterruptedException
+    private long lastDecidedSequence(final ClientConfig config, final StopSignal stop) throws InterruptedException
     {
         try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
@@ -180,7 +166,7 @@ public final class TailCommand extends ToolCommand implements Callable<Integer>
         final ClientConfig config, final long fromSequence, final long endSequence, final StopSignal stop)
         throws InterruptedException
     {
-        final PrintWriter out = Output.buffered(out());
+        final PrintWriter out = StandardOutput.buffered(out());
         final CommandPrinter printer = isJsonWanted ? CommandPrinter.json(out) : CommandPrinter.text(out);
         try (SynodClient client = SynodClient.connect(config))
         {

@@ -2,7 +2,6 @@
 package io.synod.tools.demo;
 
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,7 +28,7 @@ import io.synod.tools.data.Pacer;
         "Exit codes: 0 all members have the same order, with every acknowledged command exactly once; 1 the check " +
             "failed, or the cluster did not start; 2 usage error."
     })
-public final class DemoCommand extends ToolCommand implements Callable<Integer>
+public final class DemoCommand extends ToolCommand
 {
     private static final int DEFAULT_RATE = 1000;
 

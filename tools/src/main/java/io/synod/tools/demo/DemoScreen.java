@@ -30,7 +30,6 @@ final class DemoScreen
     void say(final String line)
     {
         out.println(line);
-        out.flush();
     }
 
     void event(final String what)

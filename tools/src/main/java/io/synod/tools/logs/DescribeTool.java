@@ -4,7 +4,6 @@ package io.synod.tools.logs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -14,6 +13,7 @@ import picocli.CommandLine.Option;
 import io.synod.LogDescription;
 import io.synod.ReplicaInfo;
 import io.synod.diagnosis.StatusFormat;
+import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
 import io.synod.tools.cli.LogsTool;
@@ -38,8 +38,7 @@ public abstract class DescribeTool extends LogsTool
     {
         if (isJsonWanted)
         {
-            final JsonLines lines = new JsonLines(out());
-            logs.forEach(log -> lines.print(json -> write(json, log)));
+            JsonLines.printAll(out(), logs, DescribeTool::write);
         }
         else
         {
@@ -51,7 +50,6 @@ public abstract class DescribeTool extends LogsTool
                 .forEach(replica -> rows.add(prefixed(log.info().name(), rowOf(replica), areLogsNamed))));
             printTable(rows);
         }
-        out().flush();
         return reportProblems(logs);
     }
 
@@ -64,15 +62,10 @@ public abstract class DescribeTool extends LogsTool
     {
         final boolean hasCommands = replica.hasResponded() && replica.firstSequence() <= replica.lastSequence();
         return List.of(Integer.toString(replica.member()), replica.zone().isEmpty() ? "-" : replica.zone(),
-            wordOf(replica.role()).replace('_', ' '),
+            CommandText.wordOf(replica.role()).replace('_', ' '),
             replica.hasResponded() ? StatusFormat.bytes(replica.bytes()) : "-",
             hasCommands ? StatusFormat.number(replica.firstSequence()) : "-",
             replica.hasResponded() ? StatusFormat.number(replica.lastSequence()) : "-");
-    }
-
-    static String wordOf(final Enum<?> constant)
-    {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     private int reportProblems(final List<LogDescription> logs)
@@ -109,33 +102,22 @@ public abstract class DescribeTool extends LogsTool
     {
         json.writeStringField("name", log.info().name());
         json.writeNumberField("id", log.info().id());
-        json.writeStringField("state", wordOf(log.info().state()));
+        json.writeStringField("state", CommandText.wordOf(log.info().state()));
         json.writeStringField("options", log.info().options().toString());
         writeIfKnown(json, "leader", log.leader().map(ReplicaInfo::member).orElse(-1));
-        json.writeArrayFieldStart("replicas");
-        for (final ReplicaInfo replica : log.replicas())
+        JsonLines.writeArray(json, "replicas", log.replicas(), (item, replica) ->
         {
-            json.writeStartObject();
-            json.writeNumberField("member", replica.member());
-            json.writeStringField("zone", replica.zone().isEmpty() ? null : replica.zone());
-            json.writeStringField("role", wordOf(replica.role()));
-            writeIfKnown(json, "bytes", replica.bytes());
-            writeIfKnown(json, "firstSequence", replica.firstSequence());
-            writeIfKnown(json, "lastSequence", replica.lastSequence());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+            item.writeNumberField("member", replica.member());
+            item.writeStringField("zone", replica.zone().isEmpty() ? null : replica.zone());
+            item.writeStringField("role", CommandText.wordOf(replica.role()));
+            writeIfKnown(item, "bytes", replica.bytes());
+            writeIfKnown(item, "firstSequence", replica.firstSequence());
+            writeIfKnown(item, "lastSequence", replica.lastSequence());
+        });
     }
 
     private static void writeIfKnown(final JsonGenerator json, final String name, final long value) throws IOException
     {
-        if (value < 0)
-        {
-            json.writeNullField(name);
-        }
-        else
-        {
-            json.writeNumberField(name, value);
-        }
+        JsonLines.writeNumber(json, name, value, value < 0);
     }
 }

@@ -72,7 +72,6 @@ final class LogAlterCommand extends LogsTool
             final List<String> changes = LogSettings.changes(before.options(), after.options());
             out().println(
                 "log " + before.name() + ": " + (changes.isEmpty() ? "no change" : String.join(", ", changes)));
-            out().flush();
         }
         if (!settings.isEmpty())
         {

@@ -2,8 +2,6 @@
 package io.synod.tools.logs;
 
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -17,16 +15,15 @@ import picocli.CommandLine.Parameters;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.CommandFailure;
 import io.synod.tools.cli.CommandGroup;
+import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
 import io.synod.tools.cli.LogNameOption;
 import io.synod.tools.cli.TimeOption;
-import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.restore.LogRestoreCommand;
 import io.synod.tools.status.MissingParts;
 import io.synod.topics.format.TopicLogs;
@@ -55,11 +52,8 @@ public final class LogCommand extends CommandGroup
         "Exit codes: 0 success; 1 the cluster rejected the request; 2 usage error or a missing right; 3 the cluster " +
             "does not respond, and a change may still take effect."
     })
-    abstract static class CatalogTool extends ToolCommand implements Callable<Integer>
+    abstract static class CatalogTool extends ClientCommand
     {
-        @Mixin
-        private ClusterOptions cluster = new ClusterOptions();
-
         @Option(
             names = "--timeout",
             paramLabel = "TIME",
@@ -69,18 +63,10 @@ public final class LogCommand extends CommandGroup
 
         <T> T request(final Function<NamedLogs, CompletableFuture<T>> request) throws InterruptedException
         {
-            final ClientConfig config = cluster.toConfig();
-            try (SynodClient client = SynodClient.connect(config))
+            try (SynodClient client = SynodClient.connect(config()))
             {
-                return CommandFailure.await(request.apply(client.logs()), config, timeoutNs);
+                return CommandFailure.await(request.apply(client.logs()), config(), timeoutNs);
             }
-        }
-
-        int print(final String line)
-        {
-            out().println(line);
-            out().flush();
-            return Exit.OK;
         }
     }
 
@@ -120,14 +106,15 @@ public final class LogCommand extends CommandGroup
             }
             final LogInfo log =
                 request(logs -> mayExist ? logs.createIfAbsent(name, options) : logs.create(name, options));
-            final List<String> unmet = LogDifferences.of(options, settings.replicas(), log.options());
+            final List<String> unmet = settings.unmetBy(options, log.options());
             if (!unmet.isEmpty())
             {
                 complain("the log exists with other options, which stay: " + String.join("; ", unmet) +
                     ". 'synod log alter' changes them, except the machine");
             }
-            LogDifferences.ofReplicas(settings.replicas(), log).ifPresent(this::complain);
-            return print("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
+            settings.missingReplicas(log).ifPresent(this::complain);
+            out().println("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
+            return Exit.OK;
         }
     }
 
@@ -158,46 +145,34 @@ public final class LogCommand extends CommandGroup
         {
         }
 
-        private int print(final List<LogInfo> all)
+        private void print(final List<LogInfo> all)
         {
             if (isJsonWanted)
             {
-                final JsonLines lines = new JsonLines(out());
-                all.forEach(log -> printJson(log, lines));
-                out().flush();
-                return Exit.OK;
+                JsonLines.printAll(out(), all, (json, log) ->
+                {
+                    json.writeStringField("name", log.name());
+                    json.writeNumberField("id", log.id());
+                    json.writeStringField("state", CommandText.wordOf(log.state()));
+                    json.writeFieldName("members");
+                    json.writeArray(log.replicas().stream().mapToInt(id -> id).toArray(), 0, log.replicas().size());
+                    json.writeNumberField("replicas", log.options().replicas());
+                    json.writeStringField("machine", log.options().machine().orElse(null));
+                    json.writeStringField("options", log.options().toString());
+                });
             }
-            if (all.isEmpty())
+            else if (all.isEmpty())
             {
-                return print(prefix.isEmpty() ? "there are no named logs" : "no log's name starts with this prefix");
+                out().println(prefix.isEmpty() ? "there are no named logs" : "no log's name starts with this prefix");
             }
-            final int width = all.stream().mapToInt(log -> log.name().length()).reduce(4, Math::max);
-            final String row = "%-" + width + "s %6s  %-8s  %-9s  %-9s  %s";
-            out().println(String.format(row, "name", "id", "state", "members", "machine", "retention"));
-            all.forEach(log -> out().println(String.format(row, log.name(), log.id(), stateOf(log), membersOf(log),
-                log.options().machine().orElse("-"), LogSettings.retentionOf(log.options()))));
-            out().flush();
-            return Exit.OK;
-        }
-
-        private static void printJson(final LogInfo log, final JsonLines lines)
-        {
-            lines.print(json ->
+            else
             {
-                json.writeStringField("name", log.name());
-                json.writeNumberField("id", log.id());
-                json.writeStringField("state", stateOf(log));
-                json.writeFieldName("members");
-                json.writeArray(log.replicas().stream().mapToInt(id -> id).toArray(), 0, log.replicas().size());
-                json.writeNumberField("replicas", log.options().replicas());
-                json.writeStringField("machine", log.options().machine().orElse(null));
-                json.writeStringField("options", log.options().toString());
-            });
-        }
-
-        private static String stateOf(final LogInfo log)
-        {
-            return log.state().name().toLowerCase(Locale.ROOT);
+                final int width = all.stream().mapToInt(log -> log.name().length()).reduce(4, Math::max);
+                final String row = "%-" + width + "s %6s  %-8s  %-9s  %-9s  %s%n";
+                out().printf(row, "name", "id", "state", "members", "machine", "retention");
+                all.forEach(log -> out().printf(row, log.name(), log.id(), CommandText.wordOf(log.state()),
+                    membersOf(log), log.options().machine().orElse("-"), LogSettings.retentionOf(log.options())));
+            }
         }
     }
 
@@ -213,7 +188,8 @@ public final class LogCommand extends CommandGroup
             request(logs -> logs.find(name).thenCompose(found -> logs.drop(name).thenApply(dropped -> found)))
                 .filter(log -> !TopicLogs.isUnused(log)).flatMap(MissingParts::afterDropOf)
                 .ifPresent(consequence -> complain("warning: " + consequence));
-            return print("dropped " + name);
+            out().println("dropped " + name);
+            return Exit.OK;
         }
     }
 

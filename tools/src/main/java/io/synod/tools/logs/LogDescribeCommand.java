@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.LogDescription;
 import io.synod.NamedLogs;
+import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.LogNameOption;
 
 /** Shows one named log and its replicas. */
@@ -23,7 +24,7 @@ final class LogDescribeCommand extends DescribeTool
     {
         final LogDescription log = await(logs.describe(name));
         return print(List.of(
-            "log      " + name + ", id " + log.info().id() + ", " + wordOf(log.info().state()),
+            "log      " + name + ", id " + log.info().id() + ", " + CommandText.wordOf(log.info().state()),
             "options  " + log.info().options(),
             "leader   " + log.leader().map(leader -> "member " + leader.member()).orElse("none")), List.of(log), false);
     }

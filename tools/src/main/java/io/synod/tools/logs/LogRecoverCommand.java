@@ -6,13 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -20,14 +18,12 @@ import io.synod.LogInfo;
 import io.synod.LogSurvivors;
 import io.synod.NamedLogs;
 import io.synod.catalog.RecoveryClient;
-import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.CommandFailure;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
 import io.synod.tools.cli.TimeOption;
-import io.synod.tools.cli.ToolCommand;
 
 /** Continues named logs that have lost their majority. */
 @Command(
@@ -46,13 +42,10 @@ import io.synod.tools.cli.ToolCommand;
         "Exit codes: 0 success; 1 --yes is missing, a log cannot be recovered, or NAME needs no recovery; 2 usage " +
             "error or a missing right; 3 the cluster does not respond, and a recovery may still take effect."
     })
-final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
+final class LogRecoverCommand extends ClientCommand
 {
     /** Limits concurrency, because each log in progress keeps a query pending in the catalog. */
     private static final int MAX_IN_PROGRESS = 32;
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Parameters(arity = "0..1", paramLabel = "NAME", converter = LogNameOption.class,
         description = "A log or topic. Includes all logs whose names start with NAME/.")
@@ -75,7 +68,6 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
         description = "How long to wait for each step. A number without a unit is seconds. Default: 10m.")
     private long timeoutNs = TimeUnit.MINUTES.toNanos(10);
 
-    private ClientConfig config;
     private boolean hasFailed;
 
     @Override
@@ -89,8 +81,7 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
         {
             throw mistake("specify either --dry-run or --yes");
         }
-        config = cluster.toConfig();
-        try (SynodClient client = SynodClient.connect(config))
+        try (SynodClient client = SynodClient.connect(config()))
         {
             final List<LogInfo> logs = select(client.logs());
             if (logs.isEmpty() && !isForAll)
@@ -101,16 +92,12 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
                 .filter(found -> !found.hasMajority()).toList();
             return lost.isEmpty() && !hasFailed ? nothingToDo() : recover(client.logs(), lost);
         }
-        finally
-        {
-            out().flush();
-        }
     }
 
     private List<LogInfo> select(final NamedLogs logs) throws InterruptedException
     {
         final long listingNs = Math.min(timeoutNs, TimeUnit.SECONDS.toNanos(30));
-        return CommandFailure.await(logs.list(isForAll ? "" : name), config, listingNs).stream()
+        return CommandFailure.await(logs.list(isForAll ? "" : name), config(), listingNs).stream()
             .filter(log -> isForAll || log.name().equals(name) || log.name().startsWith(name + "/"))
             .filter(log -> log.state() != LogInfo.State.CREATING).toList();
     }
@@ -145,7 +132,6 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
                 () -> fail(RecoveryMessages.noSurvivor(found, member)));
         }
         RecoveryMessages.consequences(chosen.keySet()).forEach(out()::println);
-        out().flush();
         if (isConfirmed)
         {
             forEach(List.copyOf(chosen.keySet()), log -> logs.recover(log.name(), chosen.get(log))
@@ -161,7 +147,6 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
 
     private void fail(final String message)
     {
-        out().flush();
         hasFailed = true;
         complain(message);
     }
@@ -180,7 +165,7 @@ final class LogRecoverCommand extends ToolCommand implements Callable<Integer>
             }
             try
             {
-                results.add(CommandFailure.await(started.get(i), config, timeoutNs));
+                results.add(CommandFailure.await(started.get(i), config(), timeoutNs));
             }
             catch (final CommandFailure ex)
             {

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
 
 import picocli.CommandLine.Option;
 
+import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.messaging.AtomicAppender;
@@ -41,10 +43,23 @@ public final class LogSettings
     @Option(names = "--snapshot-interval", paramLabel = "SIZE", description = "Log growth between snapshots.")
     private String snapshotInterval;
 
-    /** Null unless it was given on the command line. */
-    public Integer replicas()
+    /** Lists how an existing log differs from the wanted options. An explicit default for replicas is compared too. */
+    public List<String> unmetBy(final LogOptions wanted, final LogOptions actual)
     {
-        return replicas;
+        final List<String> unmet = new ArrayList<>(wanted.unmetBy(actual));
+        if (replicas != null && replicas == LogOptions.DEFAULT_REPLICAS && actual.replicas() != replicas)
+        {
+            unmet.add("replicas is " + actual.replicas() + ", not " + replicas);
+        }
+        return unmet;
+    }
+
+    /** A warning if the command line has asked for more replicas than the log could get. */
+    public Optional<String> missingReplicas(final LogInfo log)
+    {
+        return replicas != null && replicas == log.options().replicas() && log.replicas().size() < replicas ?
+            Optional.of("only " + log.replicas().size() + " of " + replicas + " replicas exist, because each needs " +
+                "its own running member. The others are added when members are available") : Optional.empty();
     }
 
     public boolean isEmpty()

@@ -4,7 +4,6 @@ package io.synod.tools.logs;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -12,6 +11,7 @@ import io.synod.LogInfo;
 import io.synod.LogSurvivors;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.messaging.AtomicAppender;
+import io.synod.tools.cli.CommandText;
 import io.synod.topics.format.TopicLogs;
 
 /** The messages that {@code synod log recover} prints before it acts. */
@@ -28,7 +28,7 @@ final class RecoveryMessages
         lines.add(found.log().name() + " (id " + found.log().id() + ") has lost its majority");
         for (final LogSurvivors.Replica replica : found.replicas())
         {
-            lines.add("  member " + replica.member() + ": " + replica.state().name().toLowerCase(Locale.ROOT) +
+            lines.add("  member " + replica.member() + ": " + CommandText.wordOf(replica.state()) +
                 (replica.isUsable() ? ", has commands up to " + StatusFormat.number(replica.lastSequence()) : "") +
                 (replica.problem().isEmpty() ? "" : " (" + replica.problem() + ")"));
         }

@@ -52,10 +52,6 @@ final class LeaderTransfer
                 logs.describeAll(name + "/").thenApply(all ->
                     all.isEmpty() ? all : TopicDescribeCommand.partsOf(new TopicLogs(name), all)));
         }
-        finally
-        {
-            out.flush();
-        }
     }
 
     private Optional<String> transfer(

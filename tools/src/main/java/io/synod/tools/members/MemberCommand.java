@@ -8,7 +8,6 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.tools.cli.CommandGroup;
-import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
@@ -53,13 +52,10 @@ public final class MemberCommand extends CommandGroup
 
     private static int admit(final MemberTarget target) throws InterruptedException
     {
-        final int id = target.memberId();
-        try (MemberChanges changes = target.open())
-        {
-            final int admitted = changes.make(new MemberOrder(MemberChange.ADMIT, id), "is copying the log");
-            return admitted != Exit.OK ? admitted :
-                changes.make(new MemberOrder(MemberChange.PROMOTE, id), "has caught up, and votes");
-        }
+        return target.change(
+            new MemberTarget.Step(new MemberOrder(MemberChange.ADMIT, target.memberId()), "is copying the log"),
+            new MemberTarget.Step(
+                new MemberOrder(MemberChange.PROMOTE, target.memberId()), "has caught up, and votes"));
     }
 
     @Command(
@@ -119,7 +115,7 @@ public final class MemberCommand extends CommandGroup
         {
             throw target.mistake("priority=" + priority + " must be in [0, " + MembershipDescriptor.MAX_PRIORITY + "]");
         }
-        return target.change(
-            new MemberOrder(MemberChange.PRIORITY, target.memberId(), priority), "has priority " + priority);
+        return target.change(new MemberTarget.Step(
+            new MemberOrder(MemberChange.PRIORITY, target.memberId(), priority), "has priority " + priority));
     }
 }

@@ -3,18 +3,15 @@ package io.synod.tools.members;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 import io.synod.node.ClusterAdmin;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberStatus;
 
@@ -26,26 +23,22 @@ import io.synod.transport.client.MemberStatus;
         "",
         "Exit codes: 0 shown; 2 usage error; 3 there is no leader, or no member responds."
     })
-final class MemberListCommand extends ToolCommand implements Callable<Integer>
+final class MemberListCommand extends ClientCommand
 {
     /** Includes the time to discover a leader that is not in {@code --members}. */
-    private static final Duration ANSWER = Duration.ofSeconds(2);
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     @Override
     public Integer call() throws InterruptedException
     {
         final PrintWriter out = out();
-        try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
+        try (ClusterAdmin admin = ClusterAdmin.connect(config()))
         {
-            final MemberStatus leader = admin.leader(ANSWER).orElse(null);
+            final MemberStatus leader = admin.leader(STATUS_TIMEOUT).orElse(null);
             if (leader == null)
             {
-                return complain(TimeoutDiagnosis.probe(admin.config()).causeOr(
-                    "there is no leader, or no member responds; run 'synod doctor' to find the cause"),
-                    Exit.UNREACHABLE);
+                return complain(
+                    TimeoutDiagnosis.probe(admin.config()).causeOr(MemberMessages.NO_LEADER), Exit.UNREACHABLE);
             }
             MemberAddresses.parse(leader.members).forEach(address ->
             {

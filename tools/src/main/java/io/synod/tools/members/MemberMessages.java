@@ -7,6 +7,8 @@ import io.synod.protocol.MemberSet;
 /** The messages of the {@code member} commands. */
 final class MemberMessages
 {
+    static final String NO_LEADER = "there is no leader, or no member responds; run 'synod doctor' to find the cause";
+
     private MemberMessages()
     {
     }

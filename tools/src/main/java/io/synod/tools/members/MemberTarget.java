@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.members;
 
+import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -12,14 +14,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import io.synod.node.ClusterAdmin;
+import io.synod.node.MemberChangeResult;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
+import io.synod.tools.cli.TimeoutDiagnosis;
 import io.synod.tools.cli.ToolVersion;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
+import io.synod.transport.client.MemberStatus;
 
-/** Which member of which cluster is to be changed, and how long that may take. */
+/** The options that name a member and its cluster. It makes changes to that member, and prints their results. */
 @Command(
     mixinStandardHelpOptions = true,
     versionProvider = ToolVersion.class,
@@ -30,6 +36,13 @@ import io.synod.transport.client.MemberOrder;
     })
 public final class MemberTarget
 {
+    private static final Duration STATUS_TIMEOUT = Duration.ofMillis(700);
+
+    /** A membership change, and the words that report its success. */
+    record Step(MemberOrder order, String done)
+    {
+    }
+
     @Parameters(paramLabel = "ID", description = "The member's id.")
     private int memberId;
 
@@ -52,34 +65,73 @@ public final class MemberTarget
         return memberId;
     }
 
-    MemberChanges open()
-    {
-        return new MemberChanges(
-            cluster.toConfig(), spec.commandLine().getOut(), spec.commandLine().getErr(), timeoutNs);
-    }
-
     /** Makes one change, and prints its result. Returns an exit code. */
     int change(final MemberChange change, final String done) throws InterruptedException
     {
-        return change(new MemberOrder(change, memberId), done);
+        return change(new Step(new MemberOrder(change, memberId), done));
     }
 
-    int change(final MemberOrder order, final String done) throws InterruptedException
+    /** Makes changes in turn, under one timeout, until one fails. Returns an exit code. */
+    int change(final Step... steps) throws InterruptedException
     {
-        try (MemberChanges changes = open())
+        try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
         {
-            return changes.make(order, done);
+            final long deadlineNs = System.nanoTime() + timeoutNs;
+            int exitCode = Exit.OK;
+            for (int i = 0; i < steps.length && exitCode == Exit.OK; i++)
+            {
+                exitCode = report(
+                    admin, steps[i], admin.change(steps[i].order, Duration.ofNanos(deadlineNs - System.nanoTime())));
+            }
+            return exitCode;
         }
+    }
+
+    private int report(final ClusterAdmin admin, final Step step, final MemberChangeResult result)
+        throws InterruptedException
+    {
+        final PrintWriter out = spec.commandLine().getOut();
+        final MemberChange change = step.order.change();
+        final Optional<MemberStatus> leader = admin.leader(STATUS_TIMEOUT);
+        final boolean hasLogs = leader.map(status -> status.namedLogs).filter(logs -> logs.logs() > 0).isPresent();
+        if (result == MemberChangeResult.DONE)
+        {
+            out.println("member " + memberId + " " + step.done +
+                leader.map(status -> "; " + MemberMessages.survives(status.voters)).orElse(""));
+            if (hasLogs && change == MemberChange.PROMOTE)
+            {
+                out.println("named logs move in the background: wait until 'synod doctor' or /readyz passes " +
+                    "before you stop or replace another member");
+            }
+            return Exit.OK;
+        }
+        if (leader.isEmpty())
+        {
+            return fail(Exit.UNREACHABLE, TimeoutDiagnosis.probe(admin.config()).causeOr(
+                result == MemberChangeResult.NO_LEADER ?
+                    MemberMessages.NO_LEADER : MemberMessages.of(result, memberId)));
+        }
+        if (leader.get().namedLogs != null && change == MemberChange.REMOVE && result == MemberChangeResult.BUSY)
+        {
+            return fail(Exit.FINDING, "member " + memberId + " is not removed yet, because its replicas of " +
+                "named logs move first: run this again. 'synod log list' shows the logs that it still has; one " +
+                "that has lost its majority cannot move, and must get its members back, be continued " +
+                "with 'synod log recover', or be dropped");
+        }
+        return fail(Exit.FINDING, MemberMessages.of(result, memberId));
+    }
+
+    private int fail(final int exitCode, final String problem)
+    {
+        spec.commandLine().getErr().println("synod member: " + problem);
+        return exitCode;
     }
 
     /** Makes the member the leader of a named log or a topic. Returns an exit code. */
     int lead(final String name) throws InterruptedException
     {
-        final Optional<String> problem =
-            new LeaderTransfer(cluster.toConfig(), memberId, timeoutNs, spec.commandLine().getOut()).run(name);
-        problem.ifPresent(text -> spec.commandLine().getErr().println("synod member: " + text));
-        spec.commandLine().getErr().flush();
-        return problem.isEmpty() ? Exit.OK : Exit.FINDING;
+        return new LeaderTransfer(cluster.toConfig(), memberId, timeoutNs, spec.commandLine().getOut()).run(name)
+            .map(problem -> fail(Exit.FINDING, problem)).orElse(Exit.OK);
     }
 
     ParameterException mistake(final String message)

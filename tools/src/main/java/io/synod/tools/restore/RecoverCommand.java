@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
@@ -62,7 +61,7 @@ import io.synod.tools.cli.ToolCommand;
         "Exit codes: 0 the backup was written; 1 a directory cannot be read, or the disk is full; 2 usage error; 5 " +
             "a backup with named logs was written, but logs are missing or damaged, or the report needs a review."
     })
-public final class RecoverCommand extends ToolCommand implements Callable<Integer>
+public final class RecoverCommand extends ToolCommand
 {
     private static final String LATER_COMMANDS = "Any later commands that only the lost members had are missing. " +
         "There is no way to tell whether there were any.";
@@ -124,10 +123,6 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
         catch (final IOException failed)
         {
             return complain("nothing was written: " + Mistakes.describe(failed));
-        }
-        finally
-        {
-            out().flush();
         }
     }
 
@@ -256,7 +251,6 @@ public final class RecoverCommand extends ToolCommand implements Callable<Intege
             writeSet(logs, report);
         }
         final long doubts = logs.warnings.size() + findings.stream().filter(each -> each.kind().needsReview()).count();
-        out().flush();
         return logs.missing.isEmpty() && doubts == 0 ? Exit.OK : complain("the recovery is incomplete. Missing logs: " +
             logs.missing.size() + "; other lines of the report to review: " + doubts, Exit.INCOMPLETE);
     }

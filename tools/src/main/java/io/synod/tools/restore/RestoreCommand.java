@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +48,7 @@ import io.synod.tools.cluster.ServerOptions;
         "Exit codes: 0 the directory was restored; 1 the backup is damaged, or a file cannot be read or written; 2 " +
             "usage error, or the directory is not empty; 5 the backup is incomplete; 127 the disk failed."
     })
-public final class RestoreCommand extends ToolCommand implements Callable<Integer>
+public final class RestoreCommand extends ToolCommand
 {
     private static final String READERS = "Everything acknowledged after the backup is lost. Offsets in the cluster " +
         "go back too, so consumers receive again what they processed after the backup. A reader whose position is " +
@@ -98,10 +97,6 @@ public final class RestoreCommand extends ToolCommand implements Callable<Intege
         catch (final IOException failed)
         {
             return complain("not restored: " + Mistakes.describe(failed));
-        }
-        finally
-        {
-            out().flush();
         }
     }
 

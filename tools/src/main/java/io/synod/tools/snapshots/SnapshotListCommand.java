@@ -4,10 +4,8 @@ package io.synod.tools.snapshots;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.StatusFormat;
@@ -16,7 +14,6 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
-import io.synod.tools.cli.ToolCommand;
 
 /** Lists the snapshots of a member. */
 @Command(
@@ -26,12 +23,9 @@ import io.synod.tools.cli.ToolCommand;
         "Reads only each file's header and trailer. Use 'synod snapshot verify' to check the contents."
     },
     footer = {"", "Exit codes: 0 all can be read; 1 one is damaged; 2 usage error."})
-final class SnapshotListCommand extends ToolCommand implements Callable<Integer>
+final class SnapshotListCommand extends SnapshotFilesTool
 {
     private static final String ROW = "%-26s %15s %15s %10s  %s";
-
-    @Mixin
-    private SnapshotFiles files = new SnapshotFiles();
 
     @Option(names = "--json", description = "Prints a JSON object for each snapshot.")
     private boolean isJsonWanted;
@@ -40,30 +34,28 @@ final class SnapshotListCommand extends ToolCommand implements Callable<Integer>
     public Integer call()
     {
         int exitCode = Exit.OK;
-        try (SnapshotStore store = files.open())
+        try (SnapshotStore store = open())
         {
             if (isJsonWanted)
             {
-                final JsonLines lines = new JsonLines(files.out());
-                store.list().forEach(info -> lines.print(json ->
+                JsonLines.printAll(out(), store.list(), (json, info) ->
                 {
                     json.writeStringField("file", info.fileName());
                     json.writeNumberField("lastSequence", info.head().nextSequence() - 1);
                     json.writeNumberField("slot", info.head().slot());
                     json.writeNumberField("length", info.length());
                     json.writeNumberField("writtenMs", info.writtenMs());
-                }));
+                });
             }
             else
             {
-                print(store.list(), files.out());
+                print(store.list(), out());
             }
             for (final SnapshotDamage damage : store.damaged())
             {
-                exitCode = Math.max(exitCode, files.print(damage));
+                exitCode = Math.max(exitCode, print(damage));
             }
         }
-        files.out().flush();
         return exitCode;
     }
 

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
@@ -17,12 +16,11 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;
@@ -41,14 +39,11 @@ import io.synod.transport.client.SnapshotOutcome;
         "Exit codes: 0 all snapshots were written; 1 a member did not respond or could not take one; 2 usage error; " +
             "3 no member responds."
     })
-final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
+final class SnapshotTakeCommand extends ClientCommand
 {
     /** How long to wait for truncation. The member verifies the snapshot before it removes older data. */
     private static final long TRUNCATION_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_MS = 200;
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
     private LogChoice log = new LogChoice();
@@ -72,7 +67,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
         int written = 0;
         int silent = 0;
         final List<Answer> members;
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
             final ClusterAdmin admin = open.admin();
@@ -87,7 +82,6 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
                 {
                     printIfNothingIsRemoved(admin, member, timeout, out);
                 }
-                out.flush();
                 written += answer != null && answer.outcome() == SnapshotOutcome.WRITTEN ? 1 : 0;
                 silent += answer == null ? 1 : 0;
             }
@@ -107,11 +101,11 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
     {
         final long startNs = System.nanoTime();
         MemberStatus now = member.status();
-        while (lowRoom(now) != null && now.log.firstSequence() == member.status().log.firstSequence())
+        while (lowDiskAlarm(now) != null && now.log.firstSequence() == member.status().log.firstSequence())
         {
             if (System.nanoTime() - startNs >= TRUNCATION_NS)
             {
-                out.println("  its log was not truncated: " + lowRoom(now).cause());
+                out.println("  its log was not truncated: " + lowDiskAlarm(now).cause());
                 return;
             }
             Thread.sleep(PAUSE_MS);
@@ -122,7 +116,7 @@ final class SnapshotTakeCommand extends ToolCommand implements Callable<Integer>
     }
 
     /** The member's alarm about low disk space; null if it has none, or did not respond. */
-    private static Alarm lowRoom(final MemberStatus status)
+    private static Alarm lowDiskAlarm(final MemberStatus status)
     {
         return status == null || status.log == null ? null :
             status.alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM).findFirst().orElse(null);

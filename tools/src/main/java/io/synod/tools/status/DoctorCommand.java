@@ -5,13 +5,11 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.SynodException;
@@ -28,11 +26,10 @@ import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.ClusterAdmin.Reach;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.keys.KeyFile;
@@ -48,16 +45,13 @@ import io.synod.transport.keys.KeyFile;
             "and topics and stores that lack a log."
     },
     footer = {"", "Exit codes: 0 healthy; 1 a problem was found; 2 usage error; 3 no member is reachable."})
-public final class DoctorCommand extends ToolCommand implements Callable<Integer>
+public final class DoctorCommand extends ClientCommand
 {
     static final String MEANS = "   means  ";
     static final String REMEDY = "   do     ";
 
     private static final long CATALOG_WAIT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final long SHORT_CATALOG_WAIT_NS = TimeUnit.SECONDS.toNanos(7);
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(
         names = "--timeout",
@@ -83,7 +77,7 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
         final List<Answer> before;
         final ClientConfig present;
         // Use a new client for each poll: the media driver would drop one that is idle during a long pause.
-        try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
+        try (ClusterAdmin admin = ClusterAdmin.connect(config()))
         {
             before = admin.status(Duration.ofNanos(timeoutNs));
             present = admin.config();
@@ -103,7 +97,6 @@ public final class DoctorCommand extends ToolCommand implements Callable<Integer
             StatusFormat.printKeyAdvice(present.transport().keys(), now, out);
         }
         LinkFormat.print(out, now);
-        out.flush();
         return exitCode;
     }
 

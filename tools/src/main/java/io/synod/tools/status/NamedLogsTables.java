@@ -4,13 +4,12 @@ package io.synod.tools.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.synod.StateTable;
 import io.synod.diagnosis.MemberAnswer;
 import io.synod.diagnosis.NamedLogsView;
+import io.synod.tools.cli.CommandText;
 
 /** Lays out the summary of the named logs for {@code synod status} and {@code synod top}. */
 final class NamedLogsTables
@@ -41,12 +40,8 @@ final class NamedLogsTables
 
     private static void add(final String heading, final StateTable table, final List<String> lines)
     {
-        final List<List<String>> rows = Stream.concat(Stream.of(table.columns()), table.rows().stream()).toList();
-        final String format = IntStream.range(0, table.columns().size())
-            .mapToObj(i -> "%-" + rows.stream().mapToInt(row -> row.get(i).length()).max().orElseThrow() + "s")
-            .collect(Collectors.joining("  "));
         lines.add("");
         lines.add(heading);
-        rows.forEach(row -> lines.add(String.format(format, row.toArray()).stripTrailing()));
+        lines.addAll(CommandText.table(Stream.concat(Stream.of(table.columns()), table.rows().stream()).toList(), ""));
     }
 }

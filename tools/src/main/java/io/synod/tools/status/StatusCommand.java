@@ -9,11 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.StatusFormat;
@@ -21,11 +19,10 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.NodeReport;
 import io.synod.protocol.ConfigException;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 
 /** Prints the status of the members. */
 @Command(
@@ -52,11 +49,8 @@ import io.synod.tools.cli.ToolCommand;
         "Exit codes: 0 all members answered, or the node of --dir is running; 1 some did not answer, or the node is " +
             "not running; 2 usage error; 3 no member answered."
     })
-public final class StatusCommand extends ToolCommand implements Callable<Integer>
+public final class StatusCommand extends ClientCommand
 {
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
-
     @Option(names = "--dir", paramLabel = "DIR", description = "The data directory of a node on this machine.")
     private Path directory;
 
@@ -76,14 +70,13 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
     {
         final PrintWriter out = out();
         final int exitCode = directory == null ? askAll(out) : readOne(out);
-        out.flush();
         return exitCode;
     }
 
     private int askAll(final PrintWriter out) throws InterruptedException
     {
         final List<ClusterAdmin.Answer> answers;
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
             answers = admin.status(Duration.ofNanos(timeoutNs));
@@ -115,7 +108,6 @@ public final class StatusCommand extends ToolCommand implements Callable<Integer
         }
         if (answered == 0)
         {
-            out.flush();
             cause.ifPresent(this::complain);
             return Exit.UNREACHABLE;
         }

@@ -11,10 +11,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
-import io.synod.node.ClusterAdmin.NamedPosition;
 import io.synod.node.NodeReport;
 import io.synod.tools.cli.JsonLines;
-import io.synod.transport.client.Alarm;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
@@ -23,7 +21,7 @@ import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.keys.Keys;
 
 /** Prints the status as JSON, one object per line. */
-public final class StatusJson
+final class StatusJson
 {
     private StatusJson()
     {
@@ -33,40 +31,21 @@ public final class StatusJson
     {
         final long decided = StatusFormat.decidedSequence(answers);
         final Map<Integer, String> zones = ZoneDiagnosis.zones(answers);
-        final JsonLines lines = new JsonLines(out);
-        for (final Answer answer : answers)
+        JsonLines.printAll(out, answers, (json, answer) ->
         {
-            lines.print(json ->
+            json.writeNumberField("member", answer.address().memberId());
+            json.writeStringField("address", answer.address().endpoint());
+            json.writeStringField("reach", answer.reach().name());
+            if (zones.containsKey(answer.address().memberId()))
             {
-                json.writeNumberField("member", answer.address().memberId());
-                json.writeStringField("address", answer.address().endpoint());
-                json.writeStringField("reach", answer.reach().name());
-                if (zones.containsKey(answer.address().memberId()))
-                {
-                    json.writeStringField("zone", zones.get(answer.address().memberId()));
-                }
-                if (answer.status() != null)
-                {
-                    json.writeStringField("role", StatusFormat.role(answer));
-                    write(json, answer.status(), decided);
-                }
-            });
-        }
-    }
-
-    public static void printSubscriptions(final PrintWriter out, final List<NamedPosition> all)
-    {
-        final JsonLines lines = new JsonLines(out);
-        for (final NamedPosition position : all)
-        {
-            lines.print(json ->
+                json.writeStringField("zone", zones.get(answer.address().memberId()));
+            }
+            if (answer.status() != null)
             {
-                json.writeStringField("name", position.name());
-                json.writeNumberField("nextSequence", position.nextSequence());
-                json.writeNumberField("behind", position.behind());
-                json.writeNumberField("savedAgoNs", position.savedAgo().toNanos());
-            });
-        }
+                json.writeStringField("role", StatusFormat.role(answer));
+                write(json, answer.status(), decided);
+            }
+        });
     }
 
     private static void write(final JsonGenerator json, final MemberStatus status, final long decided)
@@ -97,22 +76,13 @@ public final class StatusJson
         {
             json.writeStringField("keysFingerprint", Keys.fingerprintText(status.keys.fingerprint()));
         }
-        json.writeArrayFieldStart("links");
-        for (final LinkStatus link : status.links)
+        JsonLines.writeArray(json, "links", status.links, StatusJson::writeLink);
+        JsonLines.writeArray(json, "alarms", status.alarms, (item, alarm) ->
         {
-            write(json, link);
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("alarms");
-        for (final Alarm alarm : status.alarms)
-        {
-            json.writeStartObject();
-            json.writeStringField("kind", alarm.kind().name());
-            json.writeNumberField("ageMs", alarm.ageMs());
-            json.writeStringField("cause", alarm.cause());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+            item.writeStringField("kind", alarm.kind().name());
+            item.writeNumberField("ageMs", alarm.ageMs());
+            item.writeStringField("cause", alarm.cause());
+        });
         if (status.namedLogs != null)
         {
             write(json, status.namedLogs);
@@ -134,30 +104,18 @@ public final class StatusJson
         json.writeNumberField("subscriptions", named.subscriptions());
         json.writeNumberField("commands", named.commands());
         json.writeNumberField("bytes", named.bytes());
-        json.writeArrayFieldStart("notes");
-        for (final LogNote note : named.notes())
+        JsonLines.writeArray(json, "notes", named.notes(), (item, note) ->
         {
-            json.writeStartObject();
-            json.writeStringField("kind", note.kind().name());
-            json.writeStringField("log", note.log());
-            json.writeStringField("text", note.text());
-            if (note.kind() == LogNote.Kind.UNKNOWN_LAG)
-            {
-                json.writeNullField("value");
-            }
-            else
-            {
-                json.writeNumberField("value", note.value());
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+            item.writeStringField("kind", note.kind().name());
+            item.writeStringField("log", note.log());
+            item.writeStringField("text", note.text());
+            JsonLines.writeNumber(item, "value", note.value(), note.kind() == LogNote.Kind.UNKNOWN_LAG);
+        });
         json.writeEndObject();
     }
 
-    private static void write(final JsonGenerator json, final LinkStatus link) throws IOException
+    private static void writeLink(final JsonGenerator json, final LinkStatus link) throws IOException
     {
-        json.writeStartObject();
         json.writeNumberField("peer", link.peerId());
         json.writeNumberField("roundTripNs", link.roundTripNs());
         json.writeNumberField("lossRatio", link.lossRatio());
@@ -166,7 +124,6 @@ public final class StatusJson
         json.writeNumberField("reducedMtuLength", link.reducedMtuLength());
         json.writeNumberField("receiveBufferLimit", link.receiveBufferLimit());
         json.writeNumberField("offloadedBytes", link.offloadedBytes());
-        json.writeEndObject();
     }
 
     private static void write(final JsonGenerator json, final LogStatus log) throws IOException
@@ -187,15 +144,7 @@ public final class StatusJson
     /** Null if the disk does not fill up, or that is not known. */
     private static void writeSecondsUntilFull(final JsonGenerator json, final long seconds) throws IOException
     {
-        json.writeFieldName("secondsUntilFull");
-        if (seconds == LogStatus.NEVER)
-        {
-            json.writeNull();
-        }
-        else
-        {
-            json.writeNumber(seconds);
-        }
+        JsonLines.writeNumber(json, "secondsUntilFull", seconds, seconds == LogStatus.NEVER);
     }
 
     static void print(final PrintWriter out, final NodeReport report)
@@ -212,16 +161,12 @@ public final class StatusJson
             }
             writeSecondsUntilFull(
                 json, LogStatus.secondsUntilFull(report.counter("freeBytes"), report.counter("diskGrowth")));
-            json.writeArrayFieldStart("distinctErrors");
-            for (final NodeReport.Problem problem : report.errors())
+            JsonLines.writeArray(json, "distinctErrors", report.errors(), (item, problem) ->
             {
-                json.writeStartObject();
-                json.writeNumberField("count", problem.count());
-                json.writeStringField("last", problem.last().toString());
-                json.writeStringField("headline", problem.headline());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
+                item.writeNumberField("count", problem.count());
+                item.writeStringField("last", problem.last().toString());
+                item.writeStringField("headline", problem.headline());
+            });
         });
     }
 }

@@ -13,6 +13,7 @@ import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.NodeReport;
 import io.synod.protocol.MemberSet;
+import io.synod.tools.cli.CommandText;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.keys.Keys;
@@ -99,10 +100,10 @@ final class StatusTable
 
     static void print(final PrintWriter out, final NodeReport report)
     {
-        line(out, "member", report.memberId());
-        line(out, "process", report.pid() + (report.isRunning() ? ", running" : ", not running"));
-        line(out, "started", report.start());
-        report.counters().forEach((name, value) -> line(out, name, switch (name)
+        CommandText.printField(out, "member", report.memberId());
+        CommandText.printField(out, "process", report.pid() + (report.isRunning() ? ", running" : ", not running"));
+        CommandText.printField(out, "started", report.start());
+        report.counters().forEach((name, value) -> CommandText.printField(out, name, switch (name)
         {
             case "role" -> StatusFormat.role(value);
             case "leaderBallot", "promisedBallot" -> StatusFormat.ballot(value);
@@ -123,10 +124,5 @@ final class StatusTable
             out.println(problem.count() + " times, last " + problem.last() + ":");
             problem.text().lines().forEach(text -> out.println("  " + text));
         }
-    }
-
-    private static void line(final PrintWriter out, final String name, final Object found)
-    {
-        out.println(String.format("%-16s %s", name, found));
     }
 }

@@ -6,12 +6,10 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.ClusterSample;
@@ -19,10 +17,9 @@ import io.synod.diagnosis.Probes;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.ClusterAdmin.Answer;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
-import io.synod.tools.cli.ToolCommand;
 import io.synod.transport.keys.KeyFile;
 
 /** Shows a cluster live in a terminal. */
@@ -46,7 +43,7 @@ import io.synod.transport.keys.KeyFile;
         "",
         "Exit codes: 0 --count was reached; 2 usage error; 3 no member responded to the last poll."
     })
-public final class TopCommand extends ToolCommand implements Callable<Integer>
+public final class TopCommand extends ClientCommand
 {
     /** Moves the cursor to the upper left corner, and clears the screen. */
     private static final String CLEAR = "\u001b[H\u001b[J";
@@ -55,9 +52,6 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
 
     /** The longest sleep between requests, because the media driver drops a client that stays idle for too long. */
     private static final long LONGEST_REST_NS = TimeUnit.SECONDS.toNanos(5);
-
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(
         names = "--interval",
@@ -72,7 +66,7 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
     @Override
     public Integer call() throws InterruptedException
     {
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
             List<Answer> before = admin.status(TIMEOUT);
@@ -113,6 +107,5 @@ public final class TopCommand extends ToolCommand implements Callable<Integer>
         final PrintWriter out = out();
         out.print(Ansi.AUTO.enabled() ? CLEAR : "");
         TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, look).forEach(out::println);
-        out.flush();
     }
 }

@@ -6,12 +6,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.StringJoiner;
 
 import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.MemberAnswer;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
+import io.synod.tools.cli.CommandText;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
 
@@ -20,28 +20,26 @@ final class TopScreen
 {
     static final int WIDTH = 80;
 
-    private static final String GAP = "  ";
-
     private final List<String> lines = new ArrayList<>();
 
     private TopScreen()
     {
     }
 
-    static List<String> lines(final LocalTime time, final String clusterName, final ClusterSample look)
+    static List<String> lines(final LocalTime time, final String clusterName, final ClusterSample sample)
     {
         final TopScreen screen = new TopScreen();
-        final MemberAnswer leader = StatusFormat.leader(look.now());
-        screen.wrap(DateTimeFormatter.ISO_LOCAL_TIME.format(time.withNano(0)) + GAP, "cluster " + clusterName + ": " +
+        final MemberAnswer leader = StatusFormat.leader(sample.now());
+        screen.wrap(DateTimeFormatter.ISO_LOCAL_TIME.format(time.withNano(0)) + "  ", "cluster " + clusterName + ": " +
             (leader == null ? "no leader" : "member " + leader.address().memberId() + " is the leader") +
-            (look.symptoms().isEmpty() ? ", healthy" : ""));
-        screen.wrap("last backup: ", StatusFormat.lastBackup(look.now()));
-        screen.addMembers(look);
-        screen.addRates(look);
-        NamedLogsTables.lines(look.now()).forEach(screen::addCut);
-        for (int i = 0; i < look.symptoms().size(); i++)
+            (sample.symptoms().isEmpty() ? ", healthy" : ""));
+        screen.wrap("last backup: ", StatusFormat.lastBackup(sample.now()));
+        screen.addMembers(sample);
+        screen.addRates(sample);
+        NamedLogsTables.lines(sample.now()).forEach(screen::addTruncated);
+        for (int i = 0; i < sample.symptoms().size(); i++)
         {
-            final Symptom symptom = look.symptoms().get(i);
+            final Symptom symptom = sample.symptoms().get(i);
             screen.lines.add("");
             screen.wrap(i + 1 + ". ", symptom.found());
             screen.wrap(DoctorCommand.MEANS, symptom.means());
@@ -50,12 +48,12 @@ final class TopScreen
         return screen.lines;
     }
 
-    private void addMembers(final ClusterSample look)
+    private void addMembers(final ClusterSample sample)
     {
-        final long decided = StatusFormat.decidedSequence(look.now());
+        final long decided = StatusFormat.decidedSequence(sample.now());
         final List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("member", "role", "last command", "lag", "clients", "subs", "address"));
-        for (final MemberAnswer answer : look.now())
+        for (final MemberAnswer answer : sample.now())
         {
             final MemberStatus status = answer.status();
             final String id = Integer.toString(answer.address().memberId());
@@ -67,17 +65,17 @@ final class TopScreen
         addTable("<<>>>><", rows);
     }
 
-    private void addRates(final ClusterSample look)
+    private void addRates(final ClusterSample sample)
     {
         final List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("member", "commands/s", "latency ms", "fsync ms", "snapshot", "disk"));
-        for (int i = 0; i < look.now().size(); i++)
+        for (int i = 0; i < sample.now().size(); i++)
         {
-            final MemberStatus status = look.now().get(i).status();
-            final ClusterSample.Pace pace = look.pace(i);
+            final MemberStatus status = sample.now().get(i).status();
+            final ClusterSample.Pace pace = sample.pace(i);
             if (status != null)
             {
-                rows.add(List.of(Integer.toString(look.now().get(i).address().memberId()),
+                rows.add(List.of(Integer.toString(sample.now().get(i).address().memberId()),
                     pace.commandsPerSecond() < 0 ? "-" : StatusFormat.number(Math.round(pace.commandsPerSecond())),
                     times(pace.commands()), times(pace.forces()),
                     status.log == null || status.log.snapshotSlot() == 0 ? "-" :
@@ -108,24 +106,14 @@ final class TopScreen
         return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
     }
 
-    /** Each character of {@code alignment} aligns one column left or right. The last column is cut if necessary. */
+    /** The last column is cut if necessary. */
     private void addTable(final String alignment, final List<List<String>> rows)
     {
-        final StringJoiner format = new StringJoiner(GAP);
-        for (int i = 0; i < alignment.length(); i++)
-        {
-            final int column = i;
-            format.add((alignment.charAt(i) == '<' ? "%-" : "%") +
-                rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow() + 's');
-        }
         lines.add("");
-        for (final List<String> row : rows)
-        {
-            addCut(String.format(format.toString(), row.toArray()).stripTrailing());
-        }
+        CommandText.table(rows, alignment).forEach(this::addTruncated);
     }
 
-    private void addCut(final String line)
+    private void addTruncated(final String line)
     {
         lines.add(line.length() <= WIDTH ? line : line.substring(0, WIDTH - 3) + "...");
     }

@@ -24,8 +24,8 @@ import io.synod.store.Store;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
-import io.synod.tools.cli.Output;
 import io.synod.tools.cli.SinceOption;
+import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
 import io.synod.topics.ConsumerOptions;
@@ -95,7 +95,7 @@ final class ConsumeCommand extends TopicsTool
         {
             complain("--since has no effect, because the group exists: use 'synod group reset --to-time' to move it");
         }
-        final PrintWriter out = Output.buffered(out());
+        final PrintWriter out = StandardOutput.buffered(out());
         final JsonLines lines = new JsonLines(out);
         try (StopSignal stop = new StopSignal();
             TopicConsumer consumer =
@@ -198,15 +198,11 @@ final class ConsumeCommand extends TopicsTool
         if (!headers.equals(
             record.headers().entrySet().stream().map(each -> Header.of(each.getKey(), each.getValue())).toList()))
         {
-            json.writeArrayFieldStart("headerList");
-            for (final Header header : headers)
+            JsonLines.writeArray(json, "headerList", headers, (item, header) ->
             {
-                json.writeStartObject();
-                json.writeStringField("name", header.name());
-                write("value", header.bytes(), json);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
+                item.writeStringField("name", header.name());
+                write("value", header.bytes(), item);
+            });
         }
         write("value", record.value(), json);
     }

@@ -63,14 +63,7 @@ public final class ConsumerGroupCommand extends CommandGroup
 
         static void write(final String field, final long value, final JsonGenerator json) throws IOException
         {
-            if (value == PartitionStatus.UNKNOWN)
-            {
-                json.writeNullField(field);
-            }
-            else
-            {
-                json.writeNumberField(field, value);
-            }
+            JsonLines.writeNumber(json, field, value, value == PartitionStatus.UNKNOWN);
         }
 
         /** Explains each unknown lag, and returns the exit code. */
@@ -80,7 +73,6 @@ public final class ConsumerGroupCommand extends CommandGroup
             {
                 return Exit.OK;
             }
-            out().flush();
             final List<TopicGap> gaps = await(topics.gaps());
             final Map<String, Integer> causes = new LinkedHashMap<>();
             for (final GroupStatus group : groups)
@@ -165,15 +157,14 @@ public final class ConsumerGroupCommand extends CommandGroup
         {
             if (isJsonWanted)
             {
-                final JsonLines lines = new JsonLines(out());
-                groups.forEach(group -> lines.print(json ->
+                JsonLines.printAll(out(), groups, (json, group) ->
                 {
                     json.writeStringField("topic", group.topic());
                     json.writeStringField("group", group.group());
                     json.writeNumberField("consumers", group.consumers().size());
                     write("lag", group.lag(), json);
                     json.writeNumberField("stopped", stopped(group));
-                }));
+                });
             }
             else if (groups.isEmpty())
             {
@@ -247,8 +238,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                 }
                 return explainUnknown(topics, List.of(status));
             }
-            final JsonLines lines = new JsonLines(out());
-            status.partitions().forEach(each -> lines.print(json ->
+            JsonLines.printAll(out(), status.partitions(), (json, each) ->
             {
                 json.writeNumberField("partition", each.partition());
                 json.writeStringField("consumer", each.owner().isEmpty() ? null : each.owner());
@@ -256,7 +246,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                 write("newest", each.lastSequence(), json);
                 write("lag", each.lag(), json);
                 errors.write(status, each.partition(), json);
-            }));
+            });
             return explainUnknown(topics, List.of(status));
         }
     }

@@ -32,7 +32,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.Mistakes;
-import io.synod.tools.cli.Output;
+import io.synod.tools.cli.StandardOutput;
 import io.synod.topics.EncodedRecord;
 import io.synod.topics.Producer;
 import io.synod.topics.RecordId;
@@ -119,7 +119,7 @@ final class ProduceCommand extends TopicsTool
     {
         final Producer<byte[]> producer = topic.producer(Codec.bytes());
         final IdleStrategy idle = new BackoffIdleStrategy();
-        final PrintWriter out = Output.buffered(out());
+        final PrintWriter out = StandardOutput.buffered(out());
         try
         {
             while (!inFlight.isEmpty() || (exitCode == Exit.OK && !lines.isEnded()))

@@ -85,7 +85,6 @@ final class TopicAlterCommand extends TopicsTool
         final List<String> changes = parts().all().stream().filter(log -> old.containsKey(log.name()))
             .flatMap(log -> LogSettings.changes(old.get(log.name()), log.options()).stream()).distinct().toList();
         out().println("topic " + name + ": " + (changes.isEmpty() ? "no change" : String.join(", ", changes)));
-        out().flush();
     }
 
     private void reportGrowth(final int before, final int after)

@@ -13,7 +13,6 @@ import io.synod.LogOptions;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
-import io.synod.tools.logs.LogDifferences;
 import io.synod.tools.logs.LogSettings;
 import io.synod.tools.restore.TopicRestoreCommand;
 import io.synod.topics.TopicGap;
@@ -58,15 +57,14 @@ public final class TopicCommand extends CommandGroup
             final LogOptions options = settings.applyTo(LogOptions.defaults());
             final String first = new TopicLogs(name).partition(0);
             final List<String> unmet = await(logs().find(first)).filter(log -> TopicLogs.partitionsOf(log) > 0)
-                .map(log -> LogDifferences.of(options, settings.replicas(), log.options())).orElse(List.of());
+                .map(log -> settings.unmetBy(options, log.options())).orElse(List.of());
             if (!unmet.isEmpty())
             {
                 return complain("the topic '" + name + "' exists with other options: " + String.join("; ", unmet) +
                     ". Use 'synod topic alter' to change them");
             }
             printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
-            await(logs().find(first)).flatMap(log -> LogDifferences.ofReplicas(settings.replicas(), log))
-                .ifPresent(this::complain);
+            await(logs().find(first)).flatMap(settings::missingReplicas).ifPresent(this::complain);
             return Exit.OK;
         }
     }
@@ -86,8 +84,7 @@ public final class TopicCommand extends CommandGroup
             final List<TopicGap> gaps = await(topics.gaps());
             if (isJsonWanted)
             {
-                final JsonLines lines = new JsonLines(out());
-                all.forEach(topic -> lines.print(json ->
+                JsonLines.printAll(out(), all, (json, topic) ->
                 {
                     json.writeStringField("topic", topic.name());
                     json.writeNumberField("id", topic.id());
@@ -99,7 +96,7 @@ public final class TopicCommand extends CommandGroup
                         json.writeString(log);
                     }
                     json.writeEndArray();
-                }));
+                });
             }
             else if (all.isEmpty())
             {
@@ -109,7 +106,6 @@ public final class TopicCommand extends CommandGroup
             {
                 printTable(Stream.concat(Stream.of(HEADER), all.stream().map(ListAll::rowOf)).toList());
             }
-            out().flush();
             gaps.forEach(gap -> complain(gap.toString()));
             return Exit.OK;
         }

@@ -27,21 +27,18 @@ abstract class TopicsTool extends LogsTool
 
     private static final long SHORT_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private NamedLogs namedLogs;
-
     abstract int run(Topics topics) throws InterruptedException;
 
     @Override
     public final int run(final NamedLogs logs) throws InterruptedException
     {
-        namedLogs = logs;
         return run(Topics.on(logs));
     }
 
     /** Valid during {@link #run(Topics)}. */
     final NamedLogs logs()
     {
-        return namedLogs;
+        return client().logs();
     }
 
     /** How long to wait for one partition, so that an unavailable one does not use up the command's timeout. */

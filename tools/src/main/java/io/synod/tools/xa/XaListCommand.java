@@ -16,6 +16,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Store;
+import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
 
@@ -68,7 +69,6 @@ final class XaListCommand extends XaStoreCommand
                 printRestoredOffsets(store, table.keys());
             }
         }
-        out().flush();
         return tables.stream().allMatch(table -> table.inDoubt().isEmpty()) ? Exit.OK : Exit.FINDING;
     }
 
@@ -82,7 +82,8 @@ final class XaListCommand extends XaStoreCommand
         }
         for (final BranchRecord record : records)
         {
-            out().printf(ROW, printable(record.id()), printable(record.resource()), word(record.verdict()),
+            out().printf(ROW, printable(record.id()), printable(record.resource()),
+                CommandText.wordOf(record.verdict()),
                 table.reason(record), record.isReadable() ? StatusFormat.duration(ageMs(record) / 1000) : "-");
             if (!record.detail().isEmpty())
             {
@@ -112,21 +113,17 @@ final class XaListCommand extends XaStoreCommand
 
     private void printJson(final BranchTable table, final Collection<BranchRecord> records)
     {
-        final JsonLines lines = new JsonLines(out());
-        for (final BranchRecord record : records)
+        JsonLines.printAll(out(), records, (json, record) ->
         {
-            lines.print(json ->
-            {
-                json.writeStringField("application", table.keys().application());
-                json.writeStringField("branch", record.id());
-                json.writeStringField("resource", record.resource());
-                json.writeStringField("verdict", word(record.verdict()));
-                json.writeStringField("why", table.reason(record));
-                json.writeNumberField("ageMs", ageMs(record));
-                json.writeStringField("detail", record.detail());
-                json.writeStringField("xid", record.xid());
-            });
-        }
+            json.writeStringField("application", table.keys().application());
+            json.writeStringField("branch", record.id());
+            json.writeStringField("resource", record.resource());
+            json.writeStringField("verdict", CommandText.wordOf(record.verdict()));
+            json.writeStringField("why", table.reason(record));
+            json.writeNumberField("ageMs", ageMs(record));
+            json.writeStringField("detail", record.detail());
+            json.writeStringField("xid", record.xid());
+        });
     }
 
     private static long ageMs(final BranchRecord record)

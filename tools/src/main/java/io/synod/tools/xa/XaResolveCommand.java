@@ -20,6 +20,7 @@ import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.support.Causes;
+import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 
 /** Records an operator's decision about a branch. */
@@ -79,7 +80,8 @@ final class XaResolveCommand extends XaStoreCommand
         final boolean isDismissal = "dismiss".equals(action);
         if (!isDismissal && record.verdict() != Verdict.UNKNOWN)
         {
-            return complain(id + " has the verdict " + word(record.verdict()) + ", which cannot change, because " +
+            return complain(id + " has the verdict " + CommandText.wordOf(record.verdict()) +
+                ", which cannot change, because " +
                 "other branches may have followed it; use 'dismiss' if its database is gone for good");
         }
         final Optional<String> owner = isDismissal || !record.isForeign() ? Optional.empty() :
@@ -99,7 +101,6 @@ final class XaResolveCommand extends XaStoreCommand
         out().println(isDismissal ? "dismissed " + id :
             id + " has the verdict " + action + "; a running process of " + table.keys().application() +
                 " will finish it");
-        out().flush();
         return Exit.OK;
     }
 

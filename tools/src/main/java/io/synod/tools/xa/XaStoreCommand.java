@@ -3,8 +3,6 @@ package io.synod.tools.xa;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +14,6 @@ import picocli.CommandLine.Option;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.branches.BranchKeys;
-import io.synod.branches.BranchRecord.Verdict;
 import io.synod.branches.BranchTable;
 import io.synod.failure.Reason;
 import io.synod.machines.MachineLog;
@@ -28,22 +25,17 @@ import io.synod.store.Op;
 import io.synod.store.ReadResult;
 import io.synod.store.Store;
 import io.synod.support.Causes;
-import io.synod.tools.cli.ClusterOptions;
+import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.TimeOption;
-import io.synod.tools.cli.TimeoutDiagnosis;
-import io.synod.tools.cli.ToolCommand;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A command that reads the branch tables of a store. */
-abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
+abstract class XaStoreCommand extends ClientCommand
 {
-    @Mixin
-    private ClusterOptions cluster = new ClusterOptions();
-
     @Mixin
     private LogChoice log = new LogChoice();
 
@@ -77,7 +69,7 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
         {
             throw mistake("--application '" + application + "' must be a name as given to SynodXa.builder");
         }
-        final ClientConfig config = cluster.toConfig();
+        final ClientConfig config = config();
         try (SynodClient client = SynodClient.connect(config);
             Store store = storeOn(log.of(client, config, timeoutNs)))
         {
@@ -93,9 +85,8 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final TimeoutException ex)
         {
-            return complain(TimeoutDiagnosis.probe(config).causeOr(
-                "no leader of " + config.members() + " responds within " + TimeOption.text(timeoutNs) +
-                    "; raise --timeout, or run 'synod doctor'"), Exit.UNREACHABLE);
+            return unreachable("no leader of " + config.members() + " responds within " + TimeOption.text(timeoutNs) +
+                "; raise --timeout, or run 'synod doctor'");
         }
         catch (final ExecutionException ex)
         {
@@ -141,10 +132,5 @@ abstract class XaStoreCommand extends ToolCommand implements Callable<Integer>
     static String printable(final String text)
     {
         return CommandText.escaped(text.getBytes(UTF_8));
-    }
-
-    static String word(final Verdict verdict)
-    {
-        return verdict.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.tools.cli.Output;
+import io.synod.tools.cli.StandardOutput;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -26,7 +26,7 @@ final class OutputTest
     void knowsThatTheReaderIsGone() throws IOException
     {
         final PipedReader reader = new PipedReader();
-        final PrintWriter out = Output.buffered(new PrintWriter(new PipedWriter(reader)));
+        final PrintWriter out = StandardOutput.buffered(new PrintWriter(new PipedWriter(reader)));
         out.println("one");
         assertFalse(out.checkError());
         reader.close();

@@ -2,15 +2,12 @@
 package io.synod.tools.snapshots;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 import io.synod.logs.LogDirectories;
 import io.synod.protocol.ConfigException;
@@ -19,10 +16,11 @@ import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
+import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.status.StatusCommand;
 
-/** Opens a member's snapshots for inspection. The member may be running. */
-final class SnapshotFiles
+/** The base of the commands that read a member's snapshot files. The member may be running. */
+abstract class SnapshotFilesTool extends ToolCommand
 {
     @Parameters(paramLabel = "DIR", description = "A member's data directory or its snapshots directory.")
     private Path directory;
@@ -34,23 +32,20 @@ final class SnapshotFiles
         description = "Uses this member's replica of a named log. Default: the cluster's main log.")
     private String log;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
-
     private DiskSnapshotStorage storage;
 
     SnapshotStore open()
     {
-        final Path whole = (log == null ? directory : replicaDirectory()).toAbsolutePath().normalize();
-        final boolean isMember = Files.isDirectory(whole.resolve("journal")) ||
-            Files.isDirectory(whole.resolve(DiskSnapshotStorage.DIRECTORY_NAME));
-        if (!isMember && !whole.endsWith(DiskSnapshotStorage.DIRECTORY_NAME) || !Files.isDirectory(whole))
+        final Path absolute = (log == null ? directory : replicaDirectory()).toAbsolutePath().normalize();
+        final boolean isMember = Files.isDirectory(absolute.resolve("journal")) ||
+            Files.isDirectory(absolute.resolve(DiskSnapshotStorage.DIRECTORY_NAME));
+        if (!isMember && !absolute.endsWith(DiskSnapshotStorage.DIRECTORY_NAME) || !Files.isDirectory(absolute))
         {
             throw new ConfigException(
                 "DIR=" + directory + " is not a member's data directory: it contains neither 'journal' nor " +
                     "'snapshots'");
         }
-        storage = new DiskSnapshotStorage(isMember ? whole : whole.getParent());
+        storage = new DiskSnapshotStorage(isMember ? absolute : absolute.getParent());
         try
         {
             return SnapshotStore.inspect(storage);
@@ -88,11 +83,6 @@ final class SnapshotFiles
     boolean omitsNamedLogs()
     {
         return log == null && Files.isDirectory(directory.resolve("logs"));
-    }
-
-    PrintWriter out()
-    {
-        return spec.commandLine().getOut();
     }
 
     /** Reports a damaged snapshot, unless a running member has removed the file meanwhile. Returns the exit code. */

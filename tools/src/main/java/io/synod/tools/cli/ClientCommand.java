@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.cli;
+
+import picocli.CommandLine.Mixin;
+
+import io.synod.node.ClientConfig;
+
+/** The base of the commands that connect to a running cluster. */
+public abstract class ClientCommand extends ToolCommand
+{
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    private ClientConfig config;
+
+    /** The client's configuration. The first call reads the options, and throws a ConfigException if one is wrong. */
+    protected final ClientConfig config()
+    {
+        if (config == null)
+        {
+            config = cluster.toConfig();
+        }
+        return config;
+    }
+
+    /** Prints why the members do not respond, or the hint if probes do not show it. Returns the exit code. */
+    protected final int unreachable(final String hint)
+    {
+        return complain(TimeoutDiagnosis.probe(config()).causeOr(hint), Exit.UNREACHABLE);
+    }
+}
