@@ -69,6 +69,15 @@ public class JavaProcess
     public static ProcessBuilder command(
         final List<String> options, final String classPath, final String main, final String... args)
     {
+        final ProcessBuilder builder =
+            jvm(options, "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", classPath, main);
+        builder.command().addAll(List.of(args));
+        return builder;
+    }
+
+    /** A JVM with this JVM's key file, these options, and then the arguments, which name the program. */
+    public static ProcessBuilder jvm(final List<String> options, final String... args)
+    {
         final List<String> command = new ArrayList<>(List.of(java()));
         final String keys = System.getProperty("synod.keys");
         if (keys != null)
@@ -76,7 +85,6 @@ public class JavaProcess
             command.add("-Dsynod.keys=" + keys);
         }
         command.addAll(options);
-        command.addAll(List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED", "-cp", classPath, main));
         command.addAll(List.of(args));
         return new ProcessBuilder(command);
     }

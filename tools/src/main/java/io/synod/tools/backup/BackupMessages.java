@@ -13,8 +13,6 @@ import io.synod.topics.format.TopicParts;
 /** Describes the contents of a backup for the operator. */
 public final class BackupMessages
 {
-    private static final int MAX_NAMED = 8;
-
     private BackupMessages()
     {
     }
@@ -35,17 +33,17 @@ public final class BackupMessages
             StatusFormat.number(backup.lowestThrough()) + " on";
     }
 
-    static String some(final List<String> names)
+    /** Lists at most {@code limit} names, and the number of remaining ones. */
+    public static String some(final List<String> names, final int limit)
     {
-        return String.join(", ", names.subList(0, Math.min(MAX_NAMED, names.size()))) +
-            (names.size() > MAX_NAMED ? " and " + StatusFormat.number(names.size() - MAX_NAMED) + " more" : "");
+        return String.join(", ", names.subList(0, Math.min(limit, names.size()))) +
+            (names.size() > limit ? " and " + StatusFormat.number(names.size() - limit) + " more" : "");
     }
 
     /** The topics of which a set has only some logs. */
     public static List<TopicGap> gapsIn(final BackupSet set)
     {
-        final List<LogInfo> logs = set.namedLogs().stream()
-            .map(log -> new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE)).toList();
+        final List<LogInfo> logs = set.namedLogs().stream().map(BackupSet.Log::info).toList();
         return TopicParts.allIn(logs).stream().filter(parts -> !parts.missing().isEmpty())
             .map(parts -> new TopicGap(parts.names().topic(), parts.missing())).toList();
     }

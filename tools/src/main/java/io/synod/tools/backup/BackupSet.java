@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusFormat;
@@ -63,6 +64,11 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
      */
     public record Log(int id, long through, long digest, String name, LogOptions options)
     {
+        /** Describes the log as the catalog did, without its replicas. */
+        public LogInfo info()
+        {
+            return new LogInfo(name, id, options, List.of(), LogInfo.State.LIVE);
+        }
     }
 
     /** A log that is not in the backup. The reason is a clause, such as "no replica responds". */

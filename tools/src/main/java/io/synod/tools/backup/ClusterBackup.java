@@ -66,9 +66,7 @@ final class ClusterBackup implements AutoCloseable
     private boolean isCutBroken;
 
     ClusterBackup(
-        final ClientConfig config,
-        final Settings settings,
-        final Consumer<String> messages,
+        final ClientConfig config, final Settings settings, final Consumer<String> messages,
         final BooleanSupplier isStopped)
     {
         this.settings = settings;
@@ -252,7 +250,7 @@ final class ClusterBackup implements AutoCloseable
         if (!others.isEmpty())
         {
             messages.accept("copied from other members, because member " + settings.from + " has no usable replica: " +
-                BackupMessages.some(others));
+                BackupMessages.some(others, 8));
         }
     }
 

@@ -30,11 +30,6 @@ public final class PartialSet implements SetOutput, AutoCloseable
         DiskStorage.makeDirectory(directory);
     }
 
-    public Path directory()
-    {
-        return directory;
-    }
-
     @Override
     public BackupWriter open(final int id) throws IOException
     {

@@ -11,16 +11,13 @@ import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-import io.synod.LogInfo;
 import io.synod.backup.Restore;
 import io.synod.protocol.ConfigException;
 import io.synod.topics.format.TopicLogs;
 
 /** Applies {@code restore --through} to the logs of a backup, and describes what it allows. */
-public final class RestorePoints
+public record RestorePoints(StoredBackup backup)
 {
-    private final StoredBackup backup;
-
     /** One value of the option. The name is {@link BackupSet#MAIN} for a bare number. */
     public record Point(String name, long sequence)
     {
@@ -43,11 +40,6 @@ public final class RestorePoints
                 throw new TypeConversionException("'" + text + "' is neither SEQUENCE nor NAME=SEQUENCE");
             }
         }
-    }
-
-    public RestorePoints(final StoredBackup backup)
-    {
-        this.backup = backup;
     }
 
     /** The last command that a restore can keep. The file may have more, which came after the cut. */
@@ -106,7 +98,7 @@ public final class RestorePoints
             logs.stream().map(BackupSet.Log::name).filter(other -> other.startsWith(name + "/")).toList();
         return logs.stream().filter(log -> log.name().equals(name)).findFirst().orElseThrow(() -> new ConfigException(
             "--through: the backup lacks " + BackupSet.titleOf(name) + (parts.isEmpty() ?
-                ": 'synod restore --check' lists its logs" : ": name one of " + BackupMessages.some(parts))));
+                ": 'synod restore --check' lists its logs" : ": name one of " + BackupMessages.some(parts, 8))));
     }
 
     private void check(final BackupSet.Log log, final long sequence) throws IOException
@@ -130,8 +122,7 @@ public final class RestorePoints
     public static String consequenceOf(final BackupSet.Log log)
     {
         final String head = BackupSet.titleOf(log.name()) + " ends at " + log.through() + ", before the other logs. ";
-        final Optional<TopicLogs> topic =
-            TopicLogs.owning(new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE));
+        final Optional<TopicLogs> topic = TopicLogs.owning(log.info());
         if (topic.isEmpty())
         {
             return head + "They keep what was derived from its later commands, and positions beyond its end are " +

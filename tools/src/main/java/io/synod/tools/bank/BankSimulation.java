@@ -49,8 +49,8 @@ final class BankSimulation
             .atStart(host -> SimulatedStore.create(host, List.of(Accounts.keyOf(1)))
                 .thenCompose(store -> store.transactAsync(this::open)))
             .programs(4, host -> SimulatedStore.open(host).thenCompose(store ->
-                SimulatedStore.repeat(host, 10, new Teller(host, SimulatedStore.withSomeTimeout(host, store))::next)))
-            .programs(2, host -> SimulatedStore.open(host).thenCompose(store -> SimulatedStore.repeat(host, 10,
+                Loops.duringFaults(host, 10, new Teller(host, SimulatedStore.withSomeTimeout(host, store))::next)))
+            .programs(2, host -> SimulatedStore.open(host).thenCompose(store -> Loops.duringFaults(host, 10,
                 () -> audit(host, store).exceptionallyCompose(thrown -> SimulatedStore.outcomeOf(store, thrown)))))
             .programs(1, host -> SimulatedStore.split(host, () -> host.random().nextBoolean() ?
                 Accounts.keyOf(host.random().nextInt(accounts.count())) : "count/" + host.random().nextInt(5)))
@@ -58,7 +58,7 @@ final class BankSimulation
                 .thenCompose(audited -> store.transactAsync(tx -> tx.list(KeyRange.prefix("z")))))
                 .thenAccept(ballast -> SimulatedStore.check(ballast.size() == BALLAST_KEYS, "a split lost keys")));
         return !hasRestores ? simulation :
-            simulation.programs(1, host -> SimulatedStore.repeat(host, 1_500, () -> backUpAndRestore(host)));
+            simulation.programs(1, host -> Loops.duringFaults(host, 1_500, () -> backUpAndRestore(host)));
     }
 
     private CompletableFuture<Void> open(final AsyncTransaction tx)

@@ -27,7 +27,7 @@ final class ContentionSimulation
             .atStart(host -> SimulatedStore.create(host, List.of(Accounts.keyOf(1)))
                 .thenCompose(store -> store.transactAsync(ACCOUNTS::open)))
             .programs(6, host -> SimulatedStore.open(host).thenApply(store -> store.withTimeout(Duration.ofMillis(500)))
-                .thenCompose(store -> SimulatedStore.repeat(host, 1, () -> transfer(host, store))))
+                .thenCompose(store -> Loops.duringFaults(host, 1, () -> transfer(host, store))))
             .atEnd(SimulatedStore::settle);
     }
 

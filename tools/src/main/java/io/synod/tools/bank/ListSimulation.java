@@ -38,7 +38,7 @@ final class ListSimulation
                 return SimulatedStore.create(host, ListKeys.LANE_STARTS);
             })
             .programs(5, host -> SimulatedStore.open(host).thenApply(all -> SimulatedStore.withSomeTimeout(host, all))
-                .thenCompose(store -> SimulatedStore.repeat(host, 20, () -> run(host, store, workload.next()))))
+                .thenCompose(store -> Loops.duringFaults(host, 20, () -> run(host, store, workload.next()))))
             .programs(1, host -> SimulatedStore.split(host, () -> ListKeys.keyOf(lastKey + host.random().nextInt(4))))
             .atEnd(host -> SimulatedStore.settle(host)
                 .thenCompose(store -> CompletableFuture.allOf(workload.finalReads().stream()

@@ -50,30 +50,6 @@ final class SimulatedStore
                 .thenApply(split -> store));
     }
 
-    /** Repeats a step until the faults end. */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    static CompletableFuture<Void> repeat(
-        final LogsHost host, final int mostPauseMs, final Supplier<CompletableFuture<?>> step)
-    {
-        final CompletableFuture<Void> end = new CompletableFuture<>();
-        new Runnable()
-        {
-            @Override
-            public void run()
-            {
-                host.after(Duration.ofNanos(1_000L * host.random().nextInt(1_000 * mostPauseMs)))
-                    .thenCompose(due -> host.isFaultPeriod() ? step.get().thenRun(this) :
-                        CompletableFuture.runAsync(() -> end.complete(null), Runnable::run))
-                    .exceptionally(thrown ->
-                    {
-                        end.completeExceptionally(thrown);
-                        return null;
-                    });
-            }
-        }.run();
-        return end;
-    }
-
     /** Half of the clients give up early, so that many outcomes are unknown at first. */
     static PartitionedStore withSomeTimeout(final LogsHost host, final PartitionedStore store)
     {
@@ -103,9 +79,8 @@ final class SimulatedStore
 
     static CompletableFuture<?> split(final LogsHost host, final Supplier<String> keys)
     {
-        return open(host).thenCompose(store -> repeat(host, 1_200, () -> store.split(keys.get())
-            .exceptionallyCompose(thrown ->
-                isDropped(thrown) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown))));
+        return open(host).thenCompose(store ->
+            Loops.duringFaults(host, 1_200, () -> Loops.ignoring(SimulatedStore::isDropped, store.split(keys.get()))));
     }
 
     /** Checks that no lock is left, and that the partitions own each key once and hold no other keys. */
@@ -142,9 +117,9 @@ final class SimulatedStore
         });
     }
 
-    static void check(final boolean holds, final String otherwise)
+    static void check(final boolean condition, final String otherwise)
     {
-        if (!holds)
+        if (!condition)
         {
             throw new AssertionError(otherwise);
         }

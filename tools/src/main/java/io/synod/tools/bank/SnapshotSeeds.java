@@ -1,13 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.bank;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+import io.synod.failure.Reason;
+import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
+import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
+import io.synod.support.Causes;
+import io.synod.transactions.AsyncTransactionReads;
+import io.synod.transactions.PartitionedStore;
+import io.synod.transactions.TransactionOutcome;
 
-/** Runs snapshot reads, adds, range deletes and reverse scans in a {@link LogsSimulation}. */
+/**
+ * Tellers move money with adds, and with a range delete and puts. Snapshot reads must find the total, all acknowledged
+ * transfers, and the same keys when they read again later in descending order. Other clients raise a counter and copy
+ * it to other partitions, and no snapshot may have a copy that is ahead of the counter.
+ */
 public final class SnapshotSeeds
 {
+    private static final Accounts ACCOUNTS = new Accounts(5, 100);
+    private static final KeyRange ALL_ACCOUNTS = KeyRange.prefix("account/");
+    private static final String TRANSFERS = "transfers";
+
+    private static final String COUNTER = "a-counter";
+    private static final String COPY = "z-copy";
+
     private SnapshotSeeds()
     {
     }
@@ -20,12 +43,86 @@ public final class SnapshotSeeds
     /** Runs one seed, every fourth with consensus, and sends its trace to a consumer unless that is null. */
     public static TransactionSeeds.Result run(final long seed, final Consumer<String> lines)
     {
-        final LogsSimulation simulation = SnapshotSimulation.simulation();
-        if (seed % 4 != 0)
+        final LogsSimulation simulation = seed % 4 == 0 ? simulation() : simulation().withoutConsensus();
+        return TransactionSeeds.Result.of("snapshot reads", seed, simulation.trace(lines));
+    }
+
+    private static LogsSimulation simulation()
+    {
+        return SimulatedStore.simulation()
+            .atStart(host -> SimulatedStore.create(host, List.of(Accounts.keyOf(1), Accounts.keyOf(3)))
+                .thenCompose(store -> store.transactAsync(ACCOUNTS::open)))
+            .programs(4, host -> SimulatedStore.open(host)
+                .thenCompose(store -> Loops.duringFaults(host, 10, () -> write(host, store))))
+            .programs(2, host -> SimulatedStore.open(host)
+                .thenCompose(store -> Loops.duringFaults(host, 5, () -> copy(host, store))))
+            .programs(3, host -> SimulatedStore.open(host)
+                .thenCompose(store -> Loops.duringFaults(host, 5, () -> audit(host, store))))
+            .programs(1, host -> SimulatedStore.split(host, () -> Accounts.keyOf(host.random().nextInt(6))))
+            .atEnd(host -> SimulatedStore.settle(host)
+                .thenCompose(store -> store.readSnapshotAsync(reads -> check(host, reads, 0))));
+    }
+
+    private static CompletableFuture<?> write(final LogsHost host, final PartitionedStore store)
+    {
+        final String from = Accounts.keyOf(host.random().nextInt(ACCOUNTS.count()));
+        final String to = Accounts.keyOf(host.random().nextInt(ACCOUNTS.count()));
+        final boolean isReset = host.random().nextInt(8) == 0;
+        return store.transactAsync(tx ->
         {
-            simulation.withoutConsensus();
-        }
-        final String failure = simulation.trace(lines).findFailure(seed).orElse(null);
-        return new TransactionSeeds.Result(failure, failure == null ? null : "snapshot reads", simulation.faults());
+            if (isReset)
+            {
+                tx.delete(ALL_ACCOUNTS);
+                tx.put(from, Long.toString(ACCOUNTS.total()));
+            }
+            tx.add(from, -3);
+            tx.add(to, 3);
+            tx.add(TRANSFERS, 1);
+            return CompletableFuture.completedFuture(TransactionOutcome.COMMITTED);
+        }).exceptionallyCompose(thrown -> SimulatedStore.outcomeOf(store, thrown))
+            .thenAccept(outcome -> acknowledged(host).addAndGet(outcome == TransactionOutcome.COMMITTED ? 1 : 0));
+    }
+
+    private static CompletableFuture<?> copy(final LogsHost host, final PartitionedStore store)
+    {
+        final boolean isCopy = host.random().nextBoolean();
+        return store.transactAsync(tx -> tx.get(COUNTER).thenApply(found ->
+        {
+            tx.put(isCopy ? COPY : COUNTER, Long.toString(Accounts.numberOf(found) + (isCopy ? 0 : 1)));
+            return TransactionOutcome.COMMITTED;
+        })).exceptionallyCompose(thrown -> SimulatedStore.outcomeOf(store, thrown));
+    }
+
+    private static AtomicLong acknowledged(final LogsHost host)
+    {
+        return host.shared(AtomicLong.class, AtomicLong::new);
+    }
+
+    /** Tolerates a truncated history, which a clock jump or a restart can cause, and timeouts. */
+    private static CompletableFuture<?> audit(final LogsHost host, final PartitionedStore store)
+    {
+        final long least = acknowledged(host).get();
+        return Loops.ignoring(
+            thrown -> Causes.hasReason(thrown, Reason.TRUNCATED) || Causes.hasReason(thrown, Reason.TIMED_OUT),
+            store.readSnapshotAsync(reads -> check(host, reads, least)));
+    }
+
+    private static CompletableFuture<Void> check(
+        final LogsHost host, final AsyncTransactionReads reads, final long leastTransfers)
+    {
+        return reads.get(TRANSFERS).thenAccept(found -> SimulatedStore.check(
+                Accounts.numberOf(found) >= leastTransfers, "a snapshot lacks an acknowledged transfer"))
+            .thenCompose(checked -> reads.get(COPY).thenAcceptBoth(reads.get(COUNTER), (copy, counter) ->
+                SimulatedStore.check(Accounts.numberOf(copy) <= Accounts.numberOf(counter),
+                    "a snapshot lacks a transaction that another has read from")))
+            .thenCompose(checked -> ACCOUNTS.sum(reads))
+            .thenAccept(sum -> SimulatedStore.check(sum == ACCOUNTS.total(), "a snapshot has a total of " + sum))
+            .thenCompose(checked -> reads.list(ALL_ACCOUNTS))
+            .thenCompose(first -> host.after(Duration.ofMillis(host.random().nextInt(50)))
+                .thenCompose(due -> reads.listReverse(ALL_ACCOUNTS, Integer.MAX_VALUE))
+                .thenAccept(again -> SimulatedStore.check(
+                    first.stream().map(KeyValue::toString).reduce("", (all, next) -> next + all)
+                        .equals(again.stream().map(KeyValue::toString).reduce("", String::concat)),
+                    "a snapshot has changed from " + first + " to " + again)));
     }
 }

@@ -19,6 +19,12 @@ public final class TransactionSeeds
      */
     public record Result(String failure, String invariant, Map<String, Integer> faults)
     {
+        /** Runs one seed of a workload's simulation. */
+        public static Result of(final String workload, final long seed, final LogsSimulation simulation)
+        {
+            final String failure = simulation.findFailure(seed).orElse(null);
+            return new Result(failure, failure == null ? null : workload, simulation.faults());
+        }
     }
 
     private static final List<String> WORKLOADS =
@@ -54,11 +60,6 @@ public final class TransactionSeeds
             case "contention" -> ContentionSimulation.simulation();
             default -> new BankSimulation(seed, !"bank".equals(workload), hasConsensus).simulation();
         };
-        if (!hasConsensus)
-        {
-            simulation.withoutConsensus();
-        }
-        final String failure = simulation.trace(lines).findFailure(seed).orElse(null);
-        return new Result(failure, failure == null ? null : workload, simulation.faults());
+        return Result.of(workload, seed, (hasConsensus ? simulation : simulation.withoutConsensus()).trace(lines));
     }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.serializability.Access;
 import io.synod.serializability.TransactionHistory;
 import io.synod.serializability.Workload;
+import io.synod.support.Daemon;
 import io.synod.testkit.JavaProcess;
 import io.synod.transactions.TransactionOutcome;
 
@@ -49,9 +50,7 @@ final class BankClient extends JavaProcess
         start(small(List.of(), BankClientMain.class, members)
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile())));
         final Process started = process();
-        reader = new Thread(() -> drive(started), "synod-demo-client-" + number);
-        reader.setDaemon(true);
-        reader.start();
+        reader = Daemon.start("synod-demo-client-" + number, () -> drive(started));
     }
 
     /** Returns whether this process has committed a transaction. */

@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import io.synod.LogOptions;
 import io.synod.diagnosis.StatusFormat;
@@ -19,6 +20,7 @@ import io.synod.serializability.Serializability;
 import io.synod.serializability.TransactionHistory;
 import io.synod.serializability.Workload;
 import io.synod.store.KeyRange;
+import io.synod.testkit.JavaProcess;
 import io.synod.tools.bank.Accounts;
 import io.synod.tools.bank.ListKeys;
 import io.synod.tools.cli.Exit;
@@ -30,7 +32,7 @@ final class BankDemo
     static final String STORE = "bank";
     static final Accounts ACCOUNTS = new Accounts(100, 100_000);
 
-    private static final long PATIENCE_S = 120;
+    private static final long TIMEOUT_S = 120;
     private static final long TICK_MS = 50;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -86,14 +88,14 @@ final class BankDemo
     private static <T> T await(final Future<T> future)
         throws InterruptedException, ExecutionException, TimeoutException
     {
-        return future.get(PATIENCE_S, TimeUnit.SECONDS);
+        return future.get(TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private void open(final SynodClient client) throws InterruptedException, ExecutionException, TimeoutException
     {
         store = await(PartitionedStore.create(client.logs(), STORE, LogOptions.defaults(),
             Accounts.keyOf(25), Accounts.keyOf(50), ListKeys.LANE_STARTS.get(0)))
-            .withTimeout(Duration.ofSeconds(PATIENCE_S));
+            .withTimeout(Duration.ofSeconds(TIMEOUT_S));
         if (!await(store.transactAsync(tx -> tx.list(KeyRange.all(), 1))).isEmpty())
         {
             throw new ExecutionException(new IllegalStateException("--dir already has a bank: use an empty directory"));
@@ -148,9 +150,9 @@ final class BankDemo
             final long committed = committed();
             progressNs = committed > known ? nowNs : progressNs;
             known = committed;
-            final Object dead = cluster.died() != null ? cluster.died() :
-                clients.stream().filter(BankClient::hasDied).findFirst().orElse(null);
-            if (dead != null || nowNs - progressNs > PATIENCE_S * SECOND_NS)
+            final JavaProcess dead = Stream.concat(cluster.all.stream(), clients.stream()).filter(JavaProcess::hasDied)
+                .findFirst().orElse(null);
+            if (dead != null || nowNs - progressNs > TIMEOUT_S * SECOND_NS)
             {
                 throw new TimeoutException(dead != null ? dead + " has exited" : "no transaction commits");
             }

@@ -35,9 +35,10 @@ final class Demo
         }
     }
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_PARK_NS = 200_000;
+    private static final int LOG_LINES = 12;
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     private final DemoCluster cluster;
@@ -64,10 +65,8 @@ final class Demo
                 final Appender appender = client.newAppender();
                 await("a client is served", () ->
                 {
-                    idle.idle(appender.poll((requestId, sequence, durability) ->
-                    {
-                        // Nothing was offered.
-                    }));
+                    // Nothing was offered yet, so nothing is acknowledged.
+                    appender.poll((requestId, sequence, durability) -> {});
                     return appender.isConnected();
                 });
                 load = new Load(appender, plan.source(), plan.pacer());
@@ -94,11 +93,7 @@ final class Demo
         screen.say("journals in " + cluster.directory +
             (cluster.isTemporary ? ", removed at the end" : ""));
         cluster.launcher.startAll();
-        await("a leader is elected", () ->
-        {
-            idle.idle(0);
-            return cluster.leader() != null;
-        });
+        await("a leader is elected", () -> cluster.leader() != null);
         final DemoMember leader = cluster.leader();
         screen.say("cluster formed in " + Latencies.text(System.nanoTime() - startNs) + (leader == null ? "" :
             "; member " + leader.memberId + " leads, ballot " + Ballot.toString(leader.counter("leaderBallot"))));
@@ -109,13 +104,13 @@ final class Demo
         screen.say("appending " + plan.describe());
         final long startNs = System.nanoTime();
         screen.start(startNs);
-        load.start(startNs);
+        load.pacer.start(startNs);
         final FailOver failOver = new FailOver(cluster, load, screen, () ->
             plan.isKillWanted && (load.isAllOffered() ||
                 plan.isKillDue(System.nanoTime() - startNs, load.ledger.offered())));
         long tickNs = startNs;
-        long movedNs = startNs;
-        while (!isOver(load, failOver))
+        long progressNs = startNs;
+        while (!load.isDone() || (plan.isKillWanted && failOver.stage() != FailOver.Stage.DONE))
         {
             final long nowNs = System.nanoTime();
             final int workCount = load.step(nowNs);
@@ -130,15 +125,15 @@ final class Demo
             {
                 load.end();
             }
-            final boolean isWaiting = load.ledger.pending() > 0 || load.isHeldBack() || load.isDone() ||
+            final boolean isWaiting = load.ledger.pending() > 0 || load.isBackPressured() || load.isDone() ||
                 failOver.isWaiting();
             if (load.ackedNs() == nowNs || !isWaiting)
             {
-                movedNs = nowNs;
+                progressNs = nowNs;
             }
-            if (nowNs - movedNs > PATIENCE_NS)
+            if (nowNs - progressNs > TIMEOUT_NS)
             {
-                throw new Failure("no progress for " + PATIENCE_NS / SECOND_NS + " s: " +
+                throw new Failure("no progress for " + TIMEOUT_NS / SECOND_NS + " s: " +
                     load.ledger.pending() + " commands are unacknowledged; fail-over stage: " + failOver.stage());
             }
             idle.idle(workCount);
@@ -151,26 +146,17 @@ final class Demo
         return failOver;
     }
 
-    private boolean isOver(final Load load, final FailOver failOver)
-    {
-        return load.isDone() && (!plan.isKillWanted || failOver.stage() == FailOver.Stage.DONE);
-    }
-
     private void printLoad(final Load load, final FailOver failOver)
     {
         final Ledger ledger = load.ledger;
         screen.say("");
         screen.say("commands      " + StatusFormat.number(ledger.offered()) + " offered, " +
             StatusFormat.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
-        screen.say("latency       " + load.ofAll.full() +
+        screen.say("latency       " + load.latencies.full() +
             (plan.isKillWanted ? " (including the fail-over)" : ""));
         if (plan.isKillWanted)
         {
-            screen.say("fail-over     " + (failOver.failOverNs() == 0 ?
-                "not measured: the outcome of the next command is unknown" :
-                Latencies.text(failOver.failOverNs()) +
-                    " from the kill of the leader to the next command's acknowledgement") +
-                "; back and caught up " + Latencies.text(failOver.caughtUpNs()) + " after its restart");
+            screen.say("fail-over     " + failOver.summary());
         }
     }
 
@@ -200,11 +186,8 @@ final class Demo
             throw new Failure("no command was acknowledged");
         }
         await("all members know the end of the log", () ->
-        {
-            idle.idle(0);
-            return cluster.all.stream().mapToLong(this::decided).distinct().count() == 1 &&
-                decided(cluster.all.get(0)) >= ledger.lastSequence();
-        });
+            cluster.all.stream().mapToLong(this::decided).distinct().count() == 1 &&
+            decided(cluster.all.get(0)) >= ledger.lastSequence());
         final long endSequence = decided(cluster.all.get(0));
         final List<String> digests = new ArrayList<>();
         for (final DemoMember member : cluster.all)
@@ -225,13 +208,9 @@ final class Demo
             throw new Failure("the members hold different orders: digests " + digests);
         }
         screen.say(DemoScreen.bold("OK: all " + cluster.all.size() + " members hold the same " +
-            StatusFormat.number(endSequence - ledgerStart(ledger) + 1) + " commands in the same order, and all " +
+            StatusFormat.number(endSequence - new OrderCheck(ledger).fromSequence() + 1) +
+            " commands in the same order, and all " +
             StatusFormat.number(ledger.acknowledged()) + " acknowledged ones are in it exactly once"));
-    }
-
-    private static long ledgerStart(final Ledger ledger)
-    {
-        return new OrderCheck(ledger).fromSequence();
     }
 
     private long decided(final DemoMember member)
@@ -248,7 +227,7 @@ final class Demo
             {
                 cluster.launcher.keepDirectory();
                 screen.say("member " + member.memberId + " did not shut down cleanly:");
-                member.lastWords().forEach(line -> screen.say("  | " + line));
+                member.lastLines(LOG_LINES).forEach(line -> screen.say("  | " + line));
             }
         }
     }
@@ -261,7 +240,7 @@ final class Demo
         {
             screen.say("last output of member " + member.memberId +
                 (member.isAlive() ? ":" : ", which has exited:"));
-            member.lastWords().forEach(line -> screen.say("  | " + line));
+            member.lastLines(LOG_LINES).forEach(line -> screen.say("  | " + line));
         }
         screen.say("journals and logs are kept in " + cluster.directory);
         return Exit.FINDING;
@@ -269,23 +248,23 @@ final class Demo
 
     private void await(final String what, final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean())
         {
+            idle.idle();
             checkAlive();
             if (System.nanoTime() - deadlineNs > 0)
             {
-                throw new Failure("after " + PATIENCE_NS / SECOND_NS + " s, still waiting until " + what);
+                throw new Failure("after " + TIMEOUT_NS / SECOND_NS + " s, still waiting until " + what);
             }
         }
     }
 
     private void checkAlive()
     {
-        final DemoMember died = cluster.died();
-        if (died != null)
+        cluster.launcher.died().ifPresent(died ->
         {
             throw new Failure("the process of member " + died.memberId + " exited unexpectedly");
-        }
+        });
     }
 }

@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.demo;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.synod.processes.FreePorts;
 import io.synod.protocol.Role;
 import io.synod.testkit.ClusterLauncher;
+import io.synod.testkit.JavaProcess;
 import io.synod.transport.aeron.TransportConfig;
 
 /** The members of the demo, each a {@code synod node} process. */
@@ -43,7 +46,24 @@ final class DemoCluster implements AutoCloseable
             "--set", "transport.loopbackMtuLength=" + TransportConfig.defaults().mtuLength(),
             "--set", "transport.driverDirectory=" + launcher.newMemoryPath()));
         options.forEach(option -> arguments.addAll(List.of("--set", option)));
-        return new ProcessBuilder(JavaCommand.of(arguments));
+        return synod(arguments);
+    }
+
+    /** Starts this program in another process. If it runs from its jar, the manifest has the main class and flags. */
+    private static ProcessBuilder synod(final List<String> arguments)
+    {
+        // Several of these share the user's machine: use little memory and few threads.
+        final List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // The class archive that the synod script has given to this process.
+        Stream.of(ProcessHandle.current().info().arguments().orElse(new String[0]))
+            .filter(flag -> flag.matches("-XX:(SharedArchiveFile|AOTCache)=.*|-Xlog:(cds|aot).*"))
+            .forEach(flags::add);
+        final String classPath = System.getProperty("java.class.path");
+        final ProcessBuilder builder = classPath.endsWith("synod.jar") && !classPath.contains(File.pathSeparator) ?
+            JavaProcess.jvm(flags, "-jar", classPath) :
+            JavaProcess.command(flags, classPath, "io.synod.tools.SynodCommand");
+        builder.command().addAll(arguments);
+        return builder;
     }
 
     /** The address of one member, for a client that reads only from it. */
@@ -58,12 +78,6 @@ final class DemoCluster implements AutoCloseable
         final int leader = launcher.leader(
             id -> all.get(id).counter("role") == Role.LEADER.ordinal() ? all.get(id).counter("leaderBallot") : 0);
         return leader < 0 ? null : all.get(leader);
-    }
-
-    /** A member whose process has exited unexpectedly; null if there is none. */
-    DemoMember died()
-    {
-        return all.stream().filter(DemoMember::hasDied).findFirst().orElse(null);
     }
 
     @Override

@@ -30,8 +30,6 @@ import io.synod.tools.data.Pacer;
     })
 public final class DemoCommand extends ToolCommand
 {
-    private static final int DEFAULT_RATE = 1000;
-
     @Option(names = "--members", paramLabel = "N", description = "The number of members: 3 (default) or 5.")
     private int members = 3;
 
@@ -56,7 +54,7 @@ public final class DemoCommand extends ToolCommand
     private String rate;
 
     @Option(names = "--no-kill", description = "Does not kill the leader.")
-    private boolean isPeaceful;
+    private boolean isKillSkipped;
 
     @Option(
         names = "--bank",
@@ -80,7 +78,7 @@ public final class DemoCommand extends ToolCommand
             throw mistake("--rate does not work with --bank, whose clients run as fast as they can");
         }
         final double wanted = rate == null ? 0 : Pacer.rateOf(rate);
-        final DemoPlan plan = new DemoPlan(seconds, wanted, DEFAULT_RATE, !isPeaceful);
+        final DemoPlan plan = new DemoPlan(seconds, wanted, !isKillSkipped);
         try (DemoCluster cluster = new DemoCluster(members, directory))
         {
             final DemoScreen screen = new DemoScreen(out());

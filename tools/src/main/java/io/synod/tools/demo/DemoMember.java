@@ -3,7 +3,6 @@ package io.synod.tools.demo;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 import io.synod.node.NodeReport;
 import io.synod.testkit.JavaProcess;
@@ -13,7 +12,6 @@ import io.synod.tools.cli.Exit;
 final class DemoMember extends JavaProcess
 {
     private static final long STOP_TIMEOUT_S = 20;
-    private static final int LOG_LINES = 12;
 
     final int memberId;
     private final Path directory;
@@ -47,12 +45,6 @@ final class DemoMember extends JavaProcess
     /** Waits for the process to exit. Returns false if that takes too long, or the exit code is not 0. */
     boolean awaitEnd()
     {
-        return awaitEnd(STOP_TIMEOUT_S) && process() != null && process().exitValue() == Exit.OK;
-    }
-
-    /** The last lines of its log. */
-    List<String> lastWords()
-    {
-        return lastLines(LOG_LINES);
+        return awaitExitCode(STOP_TIMEOUT_S) == Exit.OK;
     }
 }

@@ -14,6 +14,9 @@ import io.synod.tools.data.Pacer;
 final class DemoPlan
 {
     private static final Path STDIN = Path.of("/proc/self/fd/0");
+    /** Generated commands per second, unless the user gives a rate. */
+    private static final double DEFAULT_RATE = 1000;
+    /** The leader is killed after this share of the time, or of the piped lines. */
     private static final double KILL_AFTER = 0.4;
 
     /** Used if the number of piped lines is not known. */
@@ -21,22 +24,17 @@ final class DemoPlan
 
     private final int seconds;
     private final double wantedRate;
-    private final double otherwiseRate;
     final boolean isKillWanted;
     private LineFeed lines;
     private boolean isPiped;
     private int pipedLines;
-    private PipedCommands piped;
+    private DemoInput piped;
 
-    /**
-     * Rates are in commands per second. {@code wantedRate} is 0 if the user gave none; {@code otherwiseRate} then
-     * applies to generated commands.
-     */
-    DemoPlan(final int seconds, final double wantedRate, final double otherwiseRate, final boolean isKillWanted)
+    /** {@code wantedRate} is in commands per second, and 0 if the user gave none. */
+    DemoPlan(final int seconds, final double wantedRate, final boolean isKillWanted)
     {
         this.seconds = seconds;
         this.wantedRate = wantedRate;
-        this.otherwiseRate = otherwiseRate;
         this.isKillWanted = isKillWanted;
     }
 
@@ -68,15 +66,15 @@ final class DemoPlan
     /**
      * Chooses the source of commands. Call this when the members are up: by then the first piped lines have arrived.
      */
-    CommandSource source()
+    DemoInput source()
     {
         isPiped = lines != null && lines.waiting() > 0;
         pipedLines = isPiped && lines.isRead() ? lines.waiting() : 0;
         if (lines == null || lines.isEnded())
         {
-            return new GeneratedCommands();
+            return new DemoInput(null, true);
         }
-        piped = new PipedCommands(lines, isPiped ? null : new GeneratedCommands());
+        piped = new DemoInput(lines, !isPiped);
         return piped;
     }
 
@@ -90,7 +88,7 @@ final class DemoPlan
         {
             throw new ConfigException("the lines that are piped in: " + lines.problem().getMessage());
         }
-        return piped != null && (piped.isMoreToCome() || piped.isBegun() && isCutShort) ?
+        return piped != null && (piped.isMoreToCome() || piped.isPiped() && isCutShort) ?
             "stopped after " + seconds + " s: further lines were not appended (--seconds)" : null;
     }
 
@@ -102,16 +100,16 @@ final class DemoPlan
         }
         if (!isPiped)
         {
-            return new Pacer(otherwiseRate);
+            return new Pacer(DEFAULT_RATE);
         }
-        return new Pacer(pipedLines == 0 ? 0 : Math.max(1.0 / seconds, (double)pipedLines / seconds));
+        return new Pacer(pipedLines == 0 ? 0 : (double)pipedLines / seconds);
     }
 
     String describe()
     {
         if (!isPiped)
         {
-            return "generated commands, " + Math.round(wantedRate > 0 ? wantedRate : otherwiseRate) +
+            return "generated commands, " + Math.round(wantedRate > 0 ? wantedRate : DEFAULT_RATE) +
                 " a second for " + seconds + " s" + (piped == null ? "" : ", until lines are piped in");
         }
         return pipedLines == 0 ? "the lines that are piped in, as they come, for " + seconds + " s" :

@@ -47,7 +47,7 @@ final class DemoScreen
         final StringJoiner alive = new StringJoiner(" ");
         cluster.all.forEach(member -> alive.add(member.isRunning() ? Integer.toString(member.memberId) : "-"));
         final DemoMember leader = cluster.leader();
-        final Latencies latencies = load.ofInterval;
+        final Latencies latencies = load.recentLatencies;
         say(time(nowNs) + "  members " + alive + "  " + (leader == null ? "no leader          " :
             "leader " + leader.memberId + ", ballot " + Ballot.toString(leader.counter("leaderBallot"))) +
             "  sequence " + StatusFormat.number(load.ledger.lastSequence()) + "  " +

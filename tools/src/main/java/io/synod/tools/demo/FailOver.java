@@ -18,8 +18,8 @@ final class FailOver
         AHEAD, KILLED, ANSWERED, RESTARTED, DONE
     }
 
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long DEAD_NS = TimeUnit.MILLISECONDS.toNanos(1500);
+    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long DOWNTIME_NS = TimeUnit.MILLISECONDS.toNanos(1500);
 
     private final DemoCluster cluster;
     private final Load load;
@@ -27,11 +27,11 @@ final class FailOver
     private final BooleanSupplier isDue;
     private Stage stage = Stage.AHEAD;
     private DemoMember member;
-    private int firstAfter;
+    private int firstRequestAfterKill;
     private long killedNs;
     private long restartedNs;
-    private long lookedNs;
-    private long target;
+    private long polledNs;
+    private long catchUpSequence;
     private long failOverNs;
     private long caughtUpNs;
 
@@ -54,16 +54,12 @@ final class FailOver
         return stage == Stage.ANSWERED || stage == Stage.RESTARTED;
     }
 
-    /** Time from the kill to the acknowledgement of the first command offered after it. */
-    long failOverNs()
+    /** Describes the measured times. */
+    String summary()
     {
-        return failOverNs;
-    }
-
-    /** Time from the second start of the member until it has caught up with the others. */
-    long caughtUpNs()
-    {
-        return caughtUpNs;
+        return (failOverNs == 0 ? "not measured: the outcome of the next command is unknown" :
+            Latencies.text(failOverNs) + " from the kill of the leader to the next command's acknowledgement") +
+            "; back and caught up " + Latencies.text(caughtUpNs) + " after its restart";
     }
 
     void step(final long nowNs)
@@ -83,18 +79,18 @@ final class FailOver
 
     private void killIfDue(final long nowNs)
     {
-        if (!isDue.getAsBoolean() || nowNs - lookedNs < LOOK_NS)
+        if (!isDue.getAsBoolean() || nowNs - polledNs < POLL_INTERVAL_NS)
         {
             return;
         }
-        lookedNs = nowNs;
+        polledNs = nowNs;
         member = cluster.leader();
         if (member != null)
         {
-            firstAfter = load.ledger.offered() + 1;
+            firstRequestAfterKill = load.ledger.offered() + 1;
             member.kill();
             killedNs = System.nanoTime();
-            load.hurry(nowNs);
+            load.pacer.hurry(nowNs);
             stage = Stage.KILLED;
             screen.event("kill -9 " + member.pid() + ": member " + member.memberId + ", the leader, is dead");
         }
@@ -102,8 +98,8 @@ final class FailOver
 
     private void awaitAnswer()
     {
-        final boolean isOffered = load.ledger.offered() >= firstAfter;
-        if (isOffered && load.ledger.isAcknowledged(firstAfter))
+        final boolean isOffered = load.ledger.offered() >= firstRequestAfterKill;
+        if (isOffered && load.ledger.isAcknowledged(firstRequestAfterKill))
         {
             failOverNs = load.ackedNs() - killedNs;
             stage = Stage.ANSWERED;
@@ -112,7 +108,7 @@ final class FailOver
                 (leader == null ? "" : ": member " + leader.memberId + " leads") +
                 ", the first command after the kill is acknowledged");
         }
-        else if (!isOffered && !load.isHeldBack())
+        else if (!isOffered && !load.isBackPressured())
         {
             load.addExtra("the command after the kill".getBytes(StandardCharsets.US_ASCII));
             screen.event("no input line is waiting: appending one generated command to measure the fail-over");
@@ -126,11 +122,11 @@ final class FailOver
 
     private void restartIfDue(final long nowNs)
     {
-        if (!member.isAlive() && nowNs - killedNs >= DEAD_NS)
+        if (!member.isAlive() && nowNs - killedNs >= DOWNTIME_NS)
         {
             cluster.launcher.start(member.memberId);
             restartedNs = nowNs;
-            target = load.ledger.lastSequence();
+            catchUpSequence = load.ledger.lastSequence();
             stage = Stage.RESTARTED;
             screen.event("member " + member.memberId + " restarted as process " + member.pid());
         }
@@ -138,12 +134,12 @@ final class FailOver
 
     private void awaitCaughtUp(final long nowNs)
     {
-        if (nowNs - lookedNs < LOOK_NS)
+        if (nowNs - polledNs < POLL_INTERVAL_NS)
         {
             return;
         }
-        lookedNs = nowNs;
-        if (member.counter("decidedSequence") >= target && target > 0)
+        polledNs = nowNs;
+        if (member.counter("decidedSequence") >= catchUpSequence && catchUpSequence > 0)
         {
             caughtUpNs = nowNs - restartedNs;
             stage = Stage.DONE;
@@ -151,6 +147,6 @@ final class FailOver
                 " after its restart");
         }
         // At the next check the member must have everything that is acknowledged now.
-        target = load.ledger.lastSequence();
+        catchUpSequence = load.ledger.lastSequence();
     }
 }

@@ -11,13 +11,13 @@ final class Ledger
     private static final long PENDING = 0;
     private static final long UNKNOWN = -1;
 
-    private static final int FIRST_ROOM = 1 << 14;
+    private static final int INITIAL_CAPACITY = 1 << 14;
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    private long[] hashes = new long[FIRST_ROOM];
-    private long[] dueNs = new long[FIRST_ROOM];
-    private long[] sequences = new long[FIRST_ROOM];
+    private long[] hashes = new long[INITIAL_CAPACITY];
+    private long[] dueNs = new long[INITIAL_CAPACITY];
+    private long[] sequences = new long[INITIAL_CAPACITY];
     private int offered;
     private int acknowledged;
     private int unknown;
@@ -54,7 +54,7 @@ final class Ledger
         acknowledged++;
     }
 
-    void lose(final long requestId)
+    void markUnknown(final long requestId)
     {
         sequences[(int)requestId] = UNKNOWN;
         unknown++;

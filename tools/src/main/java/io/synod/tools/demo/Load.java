@@ -13,14 +13,14 @@ import io.synod.tools.data.Pacer;
 /** Appends commands at a given rate, and records their outcomes. Not thread-safe. */
 final class Load implements AckHandler
 {
-    private static final int AT_ONCE = 64;
+    private static final int MAX_BATCH = 64;
 
     private final Appender appender;
-    private final CommandSource source;
-    private final Pacer pacer;
+    private final DemoInput source;
+    final Pacer pacer;
     final Ledger ledger = new Ledger();
-    final Latencies ofAll = new Latencies();
-    final Latencies ofInterval = new Latencies();
+    final Latencies latencies = new Latencies();
+    final Latencies recentLatencies = new Latencies();
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private byte[] next;
     /** A command in addition to those of the source; null if there is none, or it has been offered. */
@@ -29,22 +29,11 @@ final class Load implements AckHandler
     private long ackedNs;
     private boolean isEnding;
 
-    Load(final Appender appender, final CommandSource source, final Pacer pacer)
+    Load(final Appender appender, final DemoInput source, final Pacer pacer)
     {
         this.appender = appender;
         this.source = source;
         this.pacer = pacer;
-    }
-
-    void start(final long now)
-    {
-        pacer.start(now);
-    }
-
-    /** Makes the next command due now. */
-    void hurry(final long now)
-    {
-        pacer.hurry(now);
     }
 
     /** Adds a command to those of the source. */
@@ -76,7 +65,7 @@ final class Load implements AckHandler
     }
 
     /** Whether a command is waiting because the appender applies back-pressure. */
-    boolean isHeldBack()
+    boolean isBackPressured()
     {
         return next != null && !isEnding || extra != null;
     }
@@ -90,7 +79,7 @@ final class Load implements AckHandler
     {
         nowNs = now;
         int workCount = appender.poll(this);
-        for (int i = 0; i < AT_ONCE && !isEnding && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)); i++)
+        for (int i = 0; i < MAX_BATCH && !isEnding && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)); i++)
         {
             pacer.take();
             workCount++;
@@ -139,13 +128,13 @@ final class Load implements AckHandler
     {
         ledger.acknowledge(requestId, sequence);
         ackedNs = nowNs;
-        ofAll.add(nowNs - ledger.dueNs(requestId));
-        ofInterval.add(nowNs - ledger.dueNs(requestId));
+        latencies.add(nowNs - ledger.dueNs(requestId));
+        recentLatencies.add(nowNs - ledger.dueNs(requestId));
     }
 
     @Override
     public void onUnknown(final long requestId)
     {
-        ledger.lose(requestId);
+        ledger.markUnknown(requestId);
     }
 }

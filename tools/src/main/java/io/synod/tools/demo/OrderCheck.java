@@ -15,6 +15,7 @@ import io.synod.Subscription;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.support.MessageDigests;
+import io.synod.tools.cli.CommandText;
 
 /**
  * Reads the log from one member, and compares it with the {@link Ledger}: from the first acknowledged command on there
@@ -28,13 +29,11 @@ final class OrderCheck implements CommandHandler
 
     private final Ledger ledger;
     private final MessageDigest digest = MessageDigests.sha256();
-    private final ByteBuffer head = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
     private int nextRequest;
     private long nextSequence;
     private int acknowledged;
     private int read;
     private String problem;
-    private byte[] bytes = new byte[1024];
 
     OrderCheck(final Ledger ledger)
     {
@@ -55,19 +54,19 @@ final class OrderCheck implements CommandHandler
         try (SynodClient client = SynodClient.connect(ClientConfig.defaults(onlyMember));
             Subscription subscription = client.subscribe(nextSequence, this))
         {
-            long movedNs = System.nanoTime();
+            long progressNs = System.nanoTime();
             while (problem == null && nextSequence <= endSequence)
             {
-                final int handed = subscription.poll(LIMIT);
-                if (handed > 0)
+                final int delivered = subscription.poll(LIMIT);
+                if (delivered > 0)
                 {
-                    movedNs = System.nanoTime();
+                    progressNs = System.nanoTime();
                 }
-                if (System.nanoTime() - movedNs > TIMEOUT_NS)
+                if (System.nanoTime() - progressNs > TIMEOUT_NS)
                 {
                     problem = "it returns nothing after sequence " + (nextSequence - 1) + " of " + endSequence;
                 }
-                idle.idle(handed);
+                idle.idle(delivered);
             }
         }
         if (problem == null)
@@ -92,11 +91,7 @@ final class OrderCheck implements CommandHandler
 
     @Override
     public void onCommand(
-        final long sequence,
-        final long timeNs,
-        final long sessionId,
-        final DirectBuffer buffer,
-        final int offset,
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
         if (problem != null)
@@ -110,7 +105,8 @@ final class OrderCheck implements CommandHandler
         }
         nextSequence++;
         read++;
-        addToDigest(sequence, buffer, offset, length);
+        digest.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(sequence).putInt(length).flip());
+        digest.update(CommandText.bytes(buffer, offset, length));
         match(sequence, Ledger.hash(buffer, offset, length));
     }
 
@@ -137,19 +133,6 @@ final class OrderCheck implements CommandHandler
             }
         }
         problem = "at sequence " + sequence + " is a duplicate, or a command that was never sent";
-    }
-
-    private void addToDigest(final long sequence, final DirectBuffer buffer, final int offset, final int length)
-    {
-        head.clear();
-        head.putLong(sequence).putInt(length).flip();
-        digest.update(head);
-        if (bytes.length < length)
-        {
-            bytes = new byte[length];
-        }
-        buffer.getBytes(offset, bytes, 0, length);
-        digest.update(bytes, 0, length);
     }
 
     /** What is wrong with the log; null if nothing is. */

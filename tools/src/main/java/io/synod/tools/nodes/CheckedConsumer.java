@@ -21,6 +21,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.simulation.LogsHost;
 import io.synod.store.Store;
+import io.synod.tools.bank.Loops;
 import io.synod.topics.Assignment;
 import io.synod.topics.AssignmentListener;
 import io.synod.topics.ConsumerOptions;
@@ -38,13 +39,13 @@ final class CheckedConsumer implements AssignmentListener
 {
     static final String GROUP = "group";
 
-    private static final int POLL_MS = 20;
+    private static final int MAX_POLL_PAUSE_MS = 40;
     private static final int FAILURE_ODDS = 12;
-    private static final int CALM_FAILURE_ODDS = 20;
+    private static final int LATE_FAILURE_ODDS = 20;
     private static final int PAUSE_ODDS = 30;
     private static final int RESUME_ODDS = 8;
     private static final int REJECTION_ODDS = 4;
-    private static final int MOST_DELAY_MS = 300;
+    private static final int MAX_DELAY_MS = 300;
 
     private enum Policy
     {
@@ -59,7 +60,7 @@ final class CheckedConsumer implements AssignmentListener
     private final LogsHost host;
     private final GroupLedger ledger;
     private final ToLongFunction<TopicRecord<String>> numbers;
-    private final boolean isCalm;
+    private final boolean areFaultsOver;
     private final Topic deadLetters;
     private final Policy policy;
     private final TopicConsumer consumer;
@@ -77,24 +78,24 @@ final class CheckedConsumer implements AssignmentListener
         private static final long serialVersionUID = 1L;
     }
 
-    /** {@code isCalm} is true if the faults are over, so that each handover of this consumer must be orderly. */
+    /** {@code areFaultsOver} is true if the faults are over, so that each handover of this consumer must be orderly. */
     CheckedConsumer(
         final LogsHost host,
         final Topic topic,
         final Topic deadLetters,
         final GroupLedger ledger,
         final ToLongFunction<TopicRecord<String>> numbers,
-        final boolean isCalm)
+        final boolean areFaultsOver)
     {
         this.host = host;
         this.ledger = ledger;
         this.numbers = numbers;
-        this.isCalm = isCalm;
+        this.areFaultsOver = areFaultsOver;
         this.deadLetters = deadLetters;
         policy = host.random().nextBoolean() ? Policy.DEAD_LETTER :
             List.of(Policy.STOP, Policy.STOP_PARTITION, Policy.RETRY).get(host.random().nextInt(3));
         final ConsumerOptions options = ConsumerOptions.group(GROUP).withName("program-" + host.number())
-            .withLease(Duration.ofSeconds(isCalm ? 10 : 2))
+            .withLease(Duration.ofSeconds(areFaultsOver ? 10 : 2))
             .withCommitInterval(Duration.ofMillis(50L << host.random().nextInt(6))).withListener(this)
             .withErrorPolicy(errorPolicy().withBackoff(Duration.ofMillis(10), Duration.ofMillis(200)));
         final Store store = Store.on(topic.groupsLog(), host.executor(), host.clock());
@@ -122,10 +123,10 @@ final class CheckedConsumer implements AssignmentListener
     /** Polls while a condition holds, and then closes the consumer. */
     CompletableFuture<Void> runWhile(final BooleanSupplier continues)
     {
-        return Loops.repeat(host, POLL_MS, continues, this::poll)
+        return Loops.repeat(host, MAX_POLL_PAUSE_MS, continues, this::poll)
             .thenCompose(polled -> consumer.closeAsync().exceptionally(thrown ->
             {
-                ledger.check(!isCalm, "G4", "the last commit fails although nothing else does", thrown);
+                ledger.check(!areFaultsOver, "G4", "the last commit fails although nothing else does", thrown);
                 return null;
             }));
     }
@@ -143,21 +144,30 @@ final class CheckedConsumer implements AssignmentListener
         }
         try
         {
-            consumer.poll(1 + host.random().nextInt(8), Duration.ZERO);
+            poll(consumer, 1 + host.random().nextInt(8));
         }
         catch (final HandlerFailure expected)
         {
             // The next poll delivers the record again.
-        }
-        catch (final InterruptedException ex)
-        {
-            throw new IllegalStateException(ex);
         }
         if (!ended.isEmpty() && ledger.isFenced(ended.peek()))
         {
             commitLate(ended.remove());
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** Polls without waiting, as a simulated program must. */
+    static int poll(final TopicConsumer consumer, final int limit)
+    {
+        try
+        {
+            return consumer.poll(limit, Duration.ZERO);
+        }
+        catch (final InterruptedException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
@@ -195,9 +205,9 @@ final class CheckedConsumer implements AssignmentListener
     private boolean fails()
     {
         final long nowNs = host.clock().nanoTime();
-        if (nowNs >= failsUntilNs && isOneIn(isCalm ? CALM_FAILURE_ODDS : FAILURE_ODDS))
+        if (nowNs >= failsUntilNs && isOneIn(areFaultsOver ? LATE_FAILURE_ODDS : FAILURE_ODDS))
         {
-            failsUntilNs = nowNs + TimeUnit.MILLISECONDS.toNanos(1 + host.random().nextInt(MOST_DELAY_MS));
+            failsUntilNs = nowNs + TimeUnit.MILLISECONDS.toNanos(1 + host.random().nextInt(MAX_DELAY_MS));
         }
         return nowNs < failsUntilNs;
     }
@@ -208,7 +218,7 @@ final class CheckedConsumer implements AssignmentListener
         final Failed last = failed.get(letter.partition().orElseThrow());
         ledger.check(last.record.sequence() == letter.sequence(), "G5", "another record is sent", letter);
         sending.add(last.assignment);
-        return host.after(Duration.ofMillis(host.random().nextInt(MOST_DELAY_MS)))
+        return host.after(Duration.ofMillis(host.random().nextInt(MAX_DELAY_MS)))
             .thenCompose(due -> isOneIn(REJECTION_ODDS) ? rejection() : deadLetters.sendDeadLetter(letter))
             .thenRun(() -> ledger.onDeadLetter(last.assignment, last.record, numbers.applyAsLong(last.record)))
             .whenComplete((done, thrown) -> sending.remove(last.assignment));
@@ -233,7 +243,7 @@ final class CheckedConsumer implements AssignmentListener
     {
         host.tell("loses " + assignments + " of " + consumer.topic());
         ended.addAll(assignments);
-        if (isCalm)
+        if (areFaultsOver)
         {
             ledger.check(assignments.stream().noneMatch(sending::contains), "G4",
                 "an orderly handover does not wait for a dead letter", assignments);

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import io.synod.LogOptions;
 import io.synod.failure.Reason;
 import io.synod.simulation.LogsHost;
-import io.synod.simulation.LogsSimulation;
 import io.synod.support.Causes;
+import io.synod.tools.bank.Loops;
 import io.synod.tools.bank.TransactionSeeds;
 
 /**
@@ -29,7 +29,7 @@ public final class NodeSeeds
     /** Runs one seed, and sends its trace to a consumer unless that is null. */
     public static TransactionSeeds.Result run(final long seed, final Consumer<String> lines)
     {
-        return resultOf(seed, TransactionSeeds.withConsensus(seed)
+        return TransactionSeeds.Result.of("nodes", seed, TransactionSeeds.withConsensus(seed)
             .and(new TopicWorkload("orders", 2, false).simulation())
             .and(new TopicWorkload("invoices", 2, true).simulation())
             .and(TransformWorkload.simulation())
@@ -39,24 +39,12 @@ public final class NodeSeeds
 
     private static CompletableFuture<?> createAndDrop(final LogsHost host)
     {
-        return Loops.repeat(host, 1_000, host::isFaultPeriod, () -> host.logs()
-            .createIfAbsent("scratch", LogOptions.defaults())
-            .thenCompose(created -> Loops.orUnknown(host.logs().log("scratch").appendAsync(new byte[1])))
-            .thenCompose(appended -> host.logs().drop("scratch"))
-            .exceptionallyCompose(thrown -> isMissing(thrown) ?
-                CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown)));
-    }
-
-    /** Whether the log is missing. A drop that this program sent before its last crash may arrive late. */
-    private static boolean isMissing(final Throwable thrown)
-    {
-        return Causes.hasReason(thrown, Reason.NO_SUCH_LOG);
-    }
-
-    private static TransactionSeeds.Result resultOf(final long seed, final LogsSimulation simulation)
-    {
-        final String failure = simulation.findFailure(seed).orElse(null);
-        return new TransactionSeeds.Result(failure, failure == null ? null : "nodes", simulation.faults());
+        // The log may be missing, because a drop that this program sent before its last crash may arrive late.
+        return Loops.duringFaults(host, 2_000, () -> Loops.ignoring(
+            thrown -> Causes.hasReason(thrown, Reason.NO_SUCH_LOG),
+            host.logs().createIfAbsent("scratch", LogOptions.defaults())
+                .thenCompose(created -> Loops.orUnknown(host.logs().log("scratch").appendAsync(new byte[1])))
+                .thenCompose(appended -> host.logs().drop("scratch"))));
     }
 
     /** Only the topic with its consumer group, which tries more schedules in the same time. */
@@ -68,7 +56,7 @@ public final class NodeSeeds
 
         public static TransactionSeeds.Result run(final long seed)
         {
-            return resultOf(seed, new TopicWorkload("orders", 3, false).simulation());
+            return TransactionSeeds.Result.of("nodes", seed, new TopicWorkload("orders", 3, false).simulation());
         }
     }
 
@@ -81,7 +69,7 @@ public final class NodeSeeds
 
         public static TransactionSeeds.Result run(final long seed)
         {
-            return resultOf(seed, TransformWorkload.simulation());
+            return TransactionSeeds.Result.of("nodes", seed, TransformWorkload.simulation());
         }
     }
 }

@@ -24,6 +24,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.support.Causes;
+import io.synod.tools.bank.Loops;
 import io.synod.topics.Producer;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicRecord;
@@ -44,9 +45,8 @@ final class TopicWorkload
     private static final String APPENDER = "appender";
     private static final String OFFSET = "steps";
     private static final String DEAD_LETTERS = "dead-letters";
-    private static final int CALM_HANDOVERS = 2;
-    private static final int MOST_ADDED = 2;
-    private static final GroupKeys KEYS = new GroupKeys(CheckedConsumer.GROUP);
+    private static final int FAULT_FREE_HANDOVERS = 2;
+    private static final int MAX_ADDED = 2;
 
     private final String name;
     private final int partitions;
@@ -68,7 +68,7 @@ final class TopicWorkload
         this.name = name;
         this.partitions = partitions;
         this.isAtomic = isAtomic;
-        finalPartitions = isAtomic ? partitions : partitions + MOST_ADDED;
+        finalPartitions = isAtomic ? partitions : partitions + MAX_ADDED;
     }
 
     LogsSimulation simulation()
@@ -79,23 +79,22 @@ final class TopicWorkload
             .programs(isAtomic ? 2 : 1,
                 host -> open(host).thenCompose(topic -> produce(host, topic, host::isFaultPeriod)))
             .programs(isAtomic ? 2 : 3, host -> open(host).thenCompose(topic ->
-                Loops.repeat(host, 200, host::isFaultPeriod, () -> consume(host, topic, false, 8_000))))
+                Loops.duringFaults(host, 400, () -> consume(host, topic, false, 8_000))))
             .programs(1, host -> open(host).thenCompose(topic -> audit(host, topic, host::isFaultPeriod)))
             .atEnd(host -> open(host).thenCompose(topic -> finish(host, topic)));
         return isAtomic ? simulation : simulation
-            .programs(2, host -> Loops.repeat(host, 3_000, host::isFaultPeriod,
-                () -> grow(host, partitions + 1 + host.random().nextInt(MOST_ADDED))))
+            .programs(2, host -> Loops.duringFaults(host, 6_000,
+                () -> grow(host, partitions + 1 + host.random().nextInt(MAX_ADDED))))
             // A topic that is half grown must not seem damaged.
-            .programs(1, host -> Loops.repeat(host, 100, host::isFaultPeriod, () -> open(host)));
+            .programs(1, host -> Loops.duringFaults(host, 200, () -> open(host)));
     }
 
     /** The topic may already have more partitions. */
     private CompletableFuture<?> grow(final LogsHost host, final int total)
     {
         host.tell("increases the partitions of " + name + " to " + total);
-        return Loops.untilDone(() -> Topics.on(host.logs()).increasePartitions(name, total))
-            .exceptionallyCompose(thrown -> total < finalPartitions && Causes.hasReason(thrown, Reason.REJECTED) ?
-                CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown));
+        return Loops.ignoring(thrown -> total < finalPartitions && Causes.hasReason(thrown, Reason.REJECTED),
+            Loops.untilDone(() -> Topics.on(host.logs()).increasePartitions(name, total)));
     }
 
     private GroupLedger ledger(final LogsHost host)
@@ -115,8 +114,7 @@ final class TopicWorkload
     }
 
     /**
-     * Creates the topic, and stores the group's first offsets itself, because {@link Topic#consumer} would block to do
-     * that. Sometimes a partition is added first, so that the group lacks an offset for it.
+     * Creates the topic and the group. Sometimes a partition is added first, so that the group lacks an offset for it.
      */
     private CompletableFuture<?> create(final LogsHost host)
     {
@@ -127,12 +125,19 @@ final class TopicWorkload
             .thenCompose(ofTopic -> Topics.on(host.logs()).create(name, partitions, ofTopic))
             .thenCompose(topic -> !isAtomic && host.random().nextInt(3) == 0 ?
                 grow(host, partitions + 1).thenApply(grown -> topic) : CompletableFuture.completedFuture(topic))
-            .thenCompose(topic -> Loops.untilDone(() -> storeOf(host, topic).commit(Txn.of(IntStream
-                .range(0, partitions).mapToObj(each -> KEYS.putOffset(each,
-                    GroupOffset.of(topic.partitionLog(each).logId(), 1))).toArray(Op[]::new)))));
+            .thenCompose(topic -> storeFirstOffsets(host, topic, CheckedConsumer.GROUP, partitions));
     }
 
-    private static Store storeOf(final LogsHost host, final Topic topic)
+    /** Stores a group's first offsets, because {@link Topic#consumer} would block to do that. */
+    static CompletableFuture<?> storeFirstOffsets(
+        final LogsHost host, final Topic topic, final String group, final int partitions)
+    {
+        return Loops.untilDone(() -> storeOf(host, topic).commit(Txn.of(IntStream.range(0, partitions).mapToObj(each ->
+            new GroupKeys(group).putOffset(each, GroupOffset.first(topic.partitionLog(each).logId())))
+            .toArray(Op[]::new))));
+    }
+
+    static Store storeOf(final LogsHost host, final Topic topic)
     {
         return Store.on(topic.groupsLog(), host.executor(), host.clock());
     }
@@ -142,9 +147,9 @@ final class TopicWorkload
         final Producer<String> producer = topic.producer(Codec.utf8());
         if (!isAtomic)
         {
-            return Loops.repeat(host, 40, continues, () -> Loops.orUnknown(send(host, producer)));
+            return Loops.repeat(host, 80, continues, () -> Loops.orUnknown(send(host, producer)));
         }
-        return appender(host).thenCompose(appender -> Loops.repeat(host, 100, continues, () -> Loops.orUnknown(
+        return appender(host).thenCompose(appender -> Loops.repeat(host, 200, continues, () -> Loops.orUnknown(
             appender.offset(OFFSET).thenCompose(last -> appender.append(batchAfter(last, topic, producer))))));
     }
 
@@ -170,25 +175,26 @@ final class TopicWorkload
     }
 
     private CompletableFuture<Void> consume(
-        final LogsHost host, final Topic topic, final boolean isCalm, final int mostMs)
+        final LogsHost host, final Topic topic, final boolean areFaultsOver, final int maxMs)
     {
-        final BooleanSupplier hasTime = Loops.forUpTo(host, mostMs);
-        return consumeWhile(host, topic, isCalm, () -> hasTime.getAsBoolean() && (isCalm || host.isFaultPeriod()));
+        final BooleanSupplier hasTime = Loops.forUpTo(host, maxMs);
+        return consumeWhile(host, topic, areFaultsOver, () -> hasTime.getAsBoolean() &&
+            (areFaultsOver || host.isFaultPeriod()));
     }
 
     private CompletableFuture<Void> consumeWhile(
-        final LogsHost host, final Topic topic, final boolean isCalm, final BooleanSupplier continues)
+        final LogsHost host, final Topic topic, final boolean areFaultsOver, final BooleanSupplier continues)
     {
         final ToLongFunction<TopicRecord<String>> numbers =
             record -> isAtomic ? Long.parseLong(record.value()) : record.sequence();
         return Loops.untilDone(() -> Topics.on(host.logs()).open(DEAD_LETTERS)).thenCompose(deadLetters ->
-            new CheckedConsumer(host, topic, deadLetters, ledger(host), numbers, isCalm).runWhile(continues));
+            new CheckedConsumer(host, topic, deadLetters, ledger(host), numbers, areFaultsOver).runWhile(continues));
     }
 
     private CompletableFuture<Void> audit(final LogsHost host, final Topic topic, final BooleanSupplier continues)
     {
         final Store store = storeOf(host, topic);
-        return Loops.repeat(host, 100, continues, () -> Loops.orUnknown(
+        return Loops.repeat(host, 200, continues, () -> Loops.orUnknown(
             StoredGroups.read(store, "", Consistency.LINEARIZABLE).thenAccept(stored -> stored.offsets()
                 .forEach(entry -> ledger(host).onStoredOffset(entry.partition(), entry.offset().sequence())))));
     }
@@ -198,8 +204,8 @@ final class TopicWorkload
     {
         final GroupLedger ledger = ledger(host);
         final AtomicInteger handovers = new AtomicInteger();
-        final CompletableFuture<Void> visits = Loops.repeat(host, 200,
-            () -> handovers.incrementAndGet() <= CALM_HANDOVERS, () -> consume(host, topic, true, 1_200));
+        final CompletableFuture<Void> visits = Loops.repeat(host, 400,
+            () -> handovers.incrementAndGet() <= FAULT_FREE_HANDOVERS, () -> consume(host, topic, true, 1_200));
         final CompletableFuture<List<Long>> counts = produce(host, topic, () -> !visits.isDone())
             .thenCombine(isAtomic ? CompletableFuture.completedFuture(topic) : growAndFill(host), (done, all) -> all)
             .thenCompose(grown -> countRecords(host, grown));

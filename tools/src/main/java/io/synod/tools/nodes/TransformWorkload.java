@@ -16,9 +16,7 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.simulation.LogsHost;
 import io.synod.simulation.LogsSimulation;
 import io.synod.simulation.Simulation;
-import io.synod.store.Op;
-import io.synod.store.Store;
-import io.synod.store.Txn;
+import io.synod.tools.bank.Loops;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.EncodedRecord;
 import io.synod.topics.ProducerRecord;
@@ -27,8 +25,6 @@ import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
 import io.synod.topics.Transformer;
-import io.synod.topics.format.GroupKeys;
-import io.synod.topics.format.GroupOffset;
 import io.synod.topics.lag.GroupsKind;
 
 /**
@@ -47,12 +43,13 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
     static LogsSimulation simulation()
     {
         return Simulation.ofLogs(new GroupsKind(), new AtomicAppender.AppenderKind(), new AtomicAppender.TargetKind())
-            .atStart(host -> open(host).thenCompose(
-                opened -> opened.begin(opened.input).thenCompose(begun -> opened.begin(opened.output))))
-            .programs(1, host -> open(host).thenCompose(opened -> Loops.repeat(host, 60, host::isFaultPeriod,
+            .atStart(host -> open(host).thenCompose(opened ->
+                TopicWorkload.storeFirstOffsets(host, opened.input, GROUP, PARTITIONS)
+                    .thenCompose(stored -> TopicWorkload.storeFirstOffsets(host, opened.output, GROUP, PARTITIONS))))
+            .programs(1, host -> open(host).thenCompose(opened -> Loops.duringFaults(host, 120,
                 () -> Loops.orUnknown(append(opened.input, host.random().nextInt(PARTITIONS), "")))))
             .programs(3, host -> open(host).thenCompose(
-                opened -> Loops.repeat(host, 200, host::isFaultPeriod, opened::transformForAWhile)))
+                opened -> Loops.duringFaults(host, 400, opened::transformForAWhile)))
             .atEnd(host -> open(host).thenCompose(TransformWorkload::finish));
     }
 
@@ -63,19 +60,6 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
             topics.create(INPUT, PARTITIONS).thenCombine(
                 topics.create(OUTPUT, PARTITIONS, appender.targetOptions(LogOptions.defaults())),
                 (input, output) -> new TransformWorkload(host, appender, input, output))));
-    }
-
-    /** Stores the group's first offsets, because {@link Topic#consumer} blocks to do that. */
-    private CompletableFuture<?> begin(final Topic topic)
-    {
-        return Loops.untilDone(() -> storeOf(topic).commit(Txn.of(IntStream.range(0, PARTITIONS).mapToObj(each ->
-            new GroupKeys(GROUP).putOffset(each, GroupOffset.first(topic.partitionLog(each).logId())))
-            .toArray(Op[]::new))));
-    }
-
-    private Store storeOf(final Topic topic)
-    {
-        return Store.on(topic.groupsLog(), host.executor(), host.clock());
     }
 
     private static EncodedRecord encode(final Topic topic, final int partition, final String value)
@@ -106,11 +90,11 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
             valuesFor(record.sequence()).stream().map(value -> encode(output, record.partition(), value)).toList());
         final List<TopicRecord<String>> batch = new ArrayList<>();
         final TopicConsumer consumer =
-            input.simulatedBatchConsumer(storeOf(input), options(), Codec.utf8(), batch::addAll);
-        return Loops.repeat(host, 30, continues, () ->
+            input.simulatedBatchConsumer(TopicWorkload.storeOf(host, input), options(), Codec.utf8(), batch::addAll);
+        return Loops.repeat(host, 60, continues, () ->
         {
             batch.clear();
-            poll(consumer, 1 + host.random().nextInt(8));
+            CheckedConsumer.poll(consumer, 1 + host.random().nextInt(8));
             return batch.isEmpty() ? CompletableFuture.completedFuture(null) :
                 repeatUntil(() -> transformer.isDone(batch), () -> Loops.orUnknown(transformer.advance(batch)))
                 .thenRun(() -> onDone(consumer, batch.get(batch.size() - 1), doneThrough));
@@ -129,24 +113,12 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
 
     private CompletableFuture<Void> repeatUntil(final BooleanSupplier isDone, final Supplier<CompletableFuture<?>> step)
     {
-        return Loops.repeat(host, 5, () -> !isDone.getAsBoolean(), step);
+        return Loops.repeat(host, 10, () -> !isDone.getAsBoolean(), step);
     }
 
     private static ConsumerOptions options()
     {
         return ConsumerOptions.group(GROUP).withName("transformer").withLease(Duration.ofSeconds(2)).withManualCommit();
-    }
-
-    private static int poll(final TopicConsumer consumer, final int limit)
-    {
-        try
-        {
-            return consumer.poll(limit, Duration.ZERO);
-        }
-        catch (final InterruptedException ex)
-        {
-            throw new IllegalStateException(ex);
-        }
     }
 
     /** Appends a final input to each partition, transforms all inputs up to it, and then reads back the outputs. */
@@ -171,9 +143,10 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
     {
         final List<List<String>> found = IntStream.range(0, PARTITIONS).<List<String>>mapToObj(ArrayList::new).toList();
         final TopicConsumer reader = output.simulatedConsumer(
-            storeOf(output), options(), Codec.utf8(), record -> found.get(record.partition()).add(record.value()));
+            TopicWorkload.storeOf(host, output), options(), Codec.utf8(), record ->
+            found.get(record.partition()).add(record.value()));
         return repeatUntil(() -> found.stream().allMatch(values -> values.contains(LAST)),
-            () -> CompletableFuture.completedFuture(poll(reader, 1000)))
+            () -> CompletableFuture.completedFuture(CheckedConsumer.poll(reader, 1000)))
             .thenRun(() -> IntStream.range(0, PARTITIONS).forEach(each -> check(each, inputs[each], found.get(each))))
             .thenCompose(checked -> reader.closeAsync());
     }

@@ -68,12 +68,12 @@ abstract class ImportCommand extends LogsTool
                 throw new ConfigException(path + " has no named logs: specify the whole directory or stream that " +
                     "'synod backup' wrote. The main log can be restored only into a new cluster, with 'synod restore'");
             }
-            final List<LogCopy> copies =
-                select(backup).stream().map(copy -> isAllRetained ? copy.retainingAll() : copy).toList();
+            final List<LogCopy> copies = select(backup).stream()
+                .map(copy -> isAllRetained ? copy.with(LogCopy.retainingAll(copy.options())) : copy).toList();
             backup.set().problems().forEach(problem -> complain("warning: in this backup, " + problem));
             checkDisks(copies);
             restore(new LogImport(this, logs, rate), copies);
-            if (copies.stream().anyMatch(LogCopy::expires))
+            if (copies.stream().map(LogCopy::options).anyMatch(LogCopy::expires))
             {
                 complain("warning: records keep their times, so retention deletes those that are older than its age " +
                     "limit. To keep them, restore with --retain-all");

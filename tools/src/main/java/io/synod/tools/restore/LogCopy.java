@@ -2,9 +2,7 @@
 package io.synod.tools.restore;
 
 import java.io.IOException;
-import java.util.List;
 
-import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.backup.BackupInput;
@@ -49,12 +47,6 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
         return new LogCopy(name, options, backup.input(log), summary, Math.min(log.through(), summary.lastSequence()));
     }
 
-    /** Describes a log of a backup as the catalog did, without its replicas. */
-    static LogInfo infoOf(final BackupSet.Log log)
-    {
-        return new LogInfo(log.name(), log.id(), log.options(), List.of(), LogInfo.State.LIVE);
-    }
-
     /** Ends the copy at an earlier command, unless the argument is {@link Restore#ALL}. */
     LogCopy endingAt(final long sequence)
     {
@@ -77,19 +69,9 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
     }
 
     /** Whether retention may delete restored commands even if nothing is appended. */
-    boolean expires()
-    {
-        return expires(options);
-    }
-
     static boolean expires(final LogOptions options)
     {
         return options.retentionAge().isPresent() && !containsGroups(options);
-    }
-
-    LogCopy retainingAll()
-    {
-        return with(retainingAll(options));
     }
 
     /** Removes the limits of retention. Old offsets of consumer groups are of no use, so their log keeps its limit. */

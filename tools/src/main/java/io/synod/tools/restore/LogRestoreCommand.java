@@ -38,7 +38,7 @@ public final class LogRestoreCommand extends ImportCommand
     List<LogCopy> select(final StoredBackup backup) throws IOException
     {
         final BackupSet.Log log = find(backup, name);
-        original = LogCopy.infoOf(log);
+        original = log.info();
         final LogCopy copy = LogCopy.of(backup, log, newNameOr(name)).endingAt(through);
         return List.of(copy.name().equals(name) ? copy : copy.with(TopicLogs.withoutTopic(copy.options())));
     }

@@ -263,7 +263,7 @@ public final class RecoverCommand extends ToolCommand
         {
             for (final SurvivingCopy copy : logs.copies.values())
             {
-                try (BackupWriter writer = BackupWriter.create(BackupSet.fileOf(partial.directory(), copy.id()), false))
+                try (BackupWriter writer = partial.open(copy.id()))
                 {
                     final BackupSummary summary = copy.write(writer);
                     written.add(

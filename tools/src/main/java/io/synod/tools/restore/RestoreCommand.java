@@ -152,7 +152,7 @@ public final class RestoreCommand extends ToolCommand
         else
         {
             out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
-                StatusFormat.number(SetRestore.restore(backup, shortened, isAllRetained, config)) +
+                StatusFormat.number(new SetRestore(backup, shortened, isAllRetained, config).run()) +
                 " of the named logs");
             warnOfExpiry(set);
             shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
@@ -170,8 +170,7 @@ public final class RestoreCommand extends ToolCommand
         if (!expiring.isEmpty() && !isAllRetained)
         {
             complain("warning: records keep their times, so the members delete those that have expired in " +
-                String.join(", ", expiring.subList(0, Math.min(LISTED, expiring.size()))) +
-                (expiring.size() > LISTED ? " and " + StatusFormat.number(expiring.size() - LISTED) + " more" : "") +
+                BackupMessages.some(expiring, LISTED) +
                 ". To keep them, restore with --retain-all into an empty directory");
         }
     }

@@ -31,50 +31,41 @@ final class SetRestore
     private final boolean keepsExpired;
     private final NodeConfig config;
     private final LogDirectories directories;
-    private final Path synthetic;
+    /** A temporary file for generated backups: those of empty logs, and the one of the catalog. */
+    private Path synthetic;
     private int replicas;
 
-    private SetRestore(
-        final StoredBackup from,
-        final List<BackupSet.Log> shortened,
-        final boolean keepsExpired,
-        final NodeConfig config,
-        final Path synthetic)
-    {
-        this.keepsExpired = keepsExpired;
-        this.from = from;
-        set = from.set();
-        ends = shortened.stream().collect(Collectors.toMap(BackupSet.Log::id, BackupSet.Log::through));
-        this.config = config;
-        this.synthetic = synthetic;
-        directories = new LogDirectories(config.dataDirectory());
-    }
-
     /**
-     * Verifies the whole set before it writes anything. Returns the number of named logs that this member hosts.
+     * Writes nothing yet.
      *
      * @param shortened    the logs that end earlier than in the backup.
      * @param keepsExpired whether the logs that have a retention age lose their limits.
      */
-    static int restore(
-        final StoredBackup from,
-        final List<BackupSet.Log> shortened,
-        final boolean keepsExpired,
+    SetRestore(
+        final StoredBackup from, final List<BackupSet.Log> shortened, final boolean keepsExpired,
         final NodeConfig config)
-        throws IOException
+    {
+        this.from = from;
+        this.keepsExpired = keepsExpired;
+        this.config = config;
+        set = from.set();
+        ends = shortened.stream().collect(Collectors.toMap(BackupSet.Log::id, BackupSet.Log::through));
+        directories = new LogDirectories(config.dataDirectory());
+    }
+
+    /** Verifies the whole set before it writes anything. Returns how many named logs have a replica on this member. */
+    int run() throws IOException
     {
         from.verify();
-        final Path synthetic = Files.createTempFile("synod-", ".synod");
+        synthetic = Files.createTempFile("synod-", ".synod");
         try
         {
-            final SetRestore restore = new SetRestore(from, shortened, keepsExpired, config, synthetic);
             // Even an empty log 0 is restored: members then refuse to form a cluster from different backups.
-            final BackupSet.Log main = from.set().hasMainLog() ? from.set().logs().get(0) : null;
-            final long through = main == null ? 0 : restore.endOf(main);
-            Restore.restore(through == 0 ? restore.synthesize(List.of()) : from.input(main),
-                config.dataDirectory(), config.journalConfig(), through == 0 ? Restore.ALL : through,
-                restore::restoreNamedLogs);
-            return restore.replicas;
+            final BackupSet.Log main = set.hasMainLog() ? set.logs().get(0) : null;
+            final long through = main == null ? 0 : endOf(main);
+            Restore.restore(through == 0 ? synthesize(List.of()) : from.input(main), config.dataDirectory(),
+                config.journalConfig(), through == 0 ? Restore.ALL : through, this::restoreNamedLogs);
+            return replicas;
         }
         finally
         {

@@ -38,7 +38,7 @@ final class SurvivingLogs
 
     private final List<Path> survivors;
     /** The data directories that have a directory for a log, by its id. */
-    private final NavigableMap<Integer, List<Path>> hosts = new TreeMap<>();
+    private final NavigableMap<Integer, List<Path>> locations = new TreeMap<>();
     private Catalog catalog = new Catalog();
 
     /** Reads only the catalog. The members must be stopped. */
@@ -48,18 +48,18 @@ final class SurvivingLogs
         for (final Path survivor : survivors)
         {
             new LogDirectories(survivor).ids()
-                .forEach(id -> hosts.computeIfAbsent(id, absent -> new ArrayList<>()).add(survivor));
+                .forEach(id -> locations.computeIfAbsent(id, absent -> new ArrayList<>()).add(survivor));
         }
-        readCatalog(hosts.getOrDefault(Catalog.ID, List.of()));
-        hosts.keySet().removeIf(id -> id == Catalog.ID || catalog.isDropped(id));
+        readCatalog(locations.getOrDefault(Catalog.ID, List.of()));
+        locations.keySet().removeIf(id -> id == Catalog.ID || catalog.isDropped(id));
     }
 
     /** Reads the most recent copy of the catalog that can be replayed. */
-    private void readCatalog(final List<Path> itsHosts)
+    private void readCatalog(final List<Path> dataDirectories)
     {
         final List<String> reasons = new ArrayList<>();
-        final List<SurvivingCopy> found = new ArrayList<>();
-        itsHosts.forEach(host -> read(host, Catalog.ID, Catalog.NAME, LogOptions.defaults(), found, reasons));
+        final List<SurvivingCopy> found = read(dataDirectories, Catalog.ID, Catalog.NAME, LogOptions.defaults(),
+            reasons);
         while (!found.isEmpty())
         {
             final SurvivingCopy best = found.stream().reduce(null, SurvivingCopy::better);
@@ -81,7 +81,7 @@ final class SurvivingLogs
                 found.remove(best);
             }
         }
-        if (!hosts.isEmpty())
+        if (!locations.isEmpty())
         {
             warnings.add("the catalog cannot be read, so dropped logs may return, and other logs may be missing " +
                 "without being listed: " + (reasons.isEmpty() ? "no survivor has it" : String.join("; ", reasons)));
@@ -91,14 +91,14 @@ final class SurvivingLogs
     /** Whether the cluster has, or may have, any named log. */
     boolean hasNamedLogs()
     {
-        return !hosts.isEmpty() || catalog.entries().size() > 1 || !warnings.isEmpty();
+        return !locations.isEmpty() || catalog.entries().size() > 1 || !warnings.isEmpty();
     }
 
     /** Reads every replica, and fills {@link #copies}, {@link #missing} and {@link #warnings}. */
     void readAll()
     {
         choose(0, BackupSet.MAIN, LogOptions.defaults(), survivors);
-        final TreeSet<Integer> ids = new TreeSet<>(hosts.keySet());
+        final TreeSet<Integer> ids = new TreeSet<>(locations.keySet());
         catalog.entries().stream().map(CatalogEntry::id).filter(id -> id != Catalog.ID).forEach(ids::add);
         final Map<String, Integer> idsByName = new HashMap<>();
         for (final int id : ids.descendingSet())
@@ -112,7 +112,7 @@ final class SurvivingLogs
             }
             else if (plan != null)
             {
-                choose(id, plan.name(), plan.options(), hosts.getOrDefault(id, List.of()));
+                choose(id, plan.name(), plan.options(), locations.getOrDefault(id, List.of()));
             }
         }
     }
@@ -129,11 +129,11 @@ final class SurvivingLogs
             return new LogPlan(id, entry.name(), MemberSet.EMPTY, false, entry.options());
         }
         String reason = "";
-        for (final Path host : hosts.get(id))
+        for (final Path dataDirectory : locations.get(id))
         {
             try
             {
-                return new LogDirectories(host).read(id);
+                return new LogDirectories(dataDirectory).read(id);
             }
             catch (final IOException | StorageFault ex)
             {
@@ -144,11 +144,10 @@ final class SurvivingLogs
         return null;
     }
 
-    private void choose(final int id, final String name, final LogOptions options, final List<Path> itsHosts)
+    private void choose(final int id, final String name, final LogOptions options, final List<Path> dataDirectories)
     {
         final List<String> reasons = new ArrayList<>();
-        final List<SurvivingCopy> found = new ArrayList<>();
-        itsHosts.forEach(host -> read(host, id, name, options, found, reasons));
+        final List<SurvivingCopy> found = read(dataDirectories, id, name, options, reasons);
         if (found.stream().anyMatch(this::isVoter))
         {
             // A former member may have a history that 'synod log recover' has replaced.
@@ -193,29 +192,31 @@ final class SurvivingLogs
             "no survivor has a replica. Its members were " + log.replicas();
     }
 
-    private static void read(
-        final Path host,
-        final int id,
-        final String name,
-        final LogOptions options,
-        final List<SurvivingCopy> found,
+    /** Returns the readable copies of a log in these data directories. Adds a reason for each unreadable one. */
+    private static List<SurvivingCopy> read(
+        final List<Path> dataDirectories, final int id, final String name, final LogOptions options,
         final List<String> reasons)
     {
-        final Path directory = id == 0 ? host : new LogDirectories(host).of(id);
-        try
+        final List<SurvivingCopy> found = new ArrayList<>();
+        for (final Path dataDirectory : dataDirectories)
         {
-            if (id == 0 || Files.isDirectory(directory.resolve("journal")))
+            final Path directory = id == 0 ? dataDirectory : new LogDirectories(dataDirectory).of(id);
+            try
             {
-                found.add(new SurvivingCopy(directory, id, name, options));
+                if (id == 0 || Files.isDirectory(directory.resolve("journal")))
+                {
+                    found.add(new SurvivingCopy(directory, id, name, options));
+                }
+            }
+            catch (final IOException ex)
+            {
+                reasons.add(directory + " cannot be read: " + Mistakes.describe(ex));
+            }
+            catch (final StorageFault | ConfigException ex)
+            {
+                reasons.add(directory + " cannot be read: " + ex.getMessage());
             }
         }
-        catch (final IOException ex)
-        {
-            reasons.add(directory + " cannot be read: " + Mistakes.describe(ex));
-        }
-        catch (final StorageFault | ConfigException ex)
-        {
-            reasons.add(directory + " cannot be read: " + ex.getMessage());
-        }
+        return found;
     }
 }

@@ -10,6 +10,7 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.ConfigException;
+import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
@@ -35,7 +36,7 @@ public final class TopicRestoreCommand extends ImportCommand
     {
         final TopicLogs old = new TopicLogs(name);
         names = new TopicLogs(newNameOr(name));
-        original = new TopicParts(old, backup.set().namedLogs().stream().map(LogCopy::infoOf).toList());
+        original = new TopicParts(old, backup.set().namedLogs().stream().map(BackupSet.Log::info).toList());
         if (original.isAbsent())
         {
             throw new ConfigException("the backup has no topic '" + name + "': check the name. For a single log, " +

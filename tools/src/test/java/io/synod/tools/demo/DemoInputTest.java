@@ -21,17 +21,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Where the demonstration gets its commands from, and where its members have their memory. */
+/** The source of the demo's commands, and the directory of its members' media drivers. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 final class DemoInputTest
 {
     @Test
-    void aPipeThatIsSilentAtFirstIsNotForgotten() throws IOException
+    void linesPipedInLateReplaceTheGeneratedCommands() throws IOException
     {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         final PipedOutputStream typed = new PipedOutputStream();
         final LineFeed lines = LineFeed.of(new PipedInputStream(typed));
-        final PipedCommands commands = new PipedCommands(lines, new GeneratedCommands());
+        final DemoInput commands = new DemoInput(lines, true);
         assertTrue(text(commands).startsWith("transfer 1:"));
         assertFalse(commands.isMoreToCome());
         typed.write("line\n".getBytes(StandardCharsets.US_ASCII));
@@ -55,12 +55,12 @@ final class DemoInputTest
     }
 
     @Test
-    void aSmallMemoryIsNoPlaceForMembers() throws IOException
+    void driversUseTheTemporaryDirectoryIfSharedMemoryIsTooSmall() throws IOException
     {
         assertEquals(Path.of(System.getProperty("java.io.tmpdir")), ClusterLauncher.driverBase(1 << 24));
     }
 
-    private static String text(final PipedCommands commands)
+    private static String text(final DemoInput commands)
     {
         return new String(commands.next(), StandardCharsets.US_ASCII);
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.tools.nodes;
+package io.synod.tools.bank;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.synod.SynodException;
@@ -15,18 +16,23 @@ import io.synod.failure.SynodFailure;
 import io.synod.simulation.LogsHost;
 import io.synod.support.Causes;
 
-/** Loops of simulated programs, which must not block. */
-final class Loops
+/** Asynchronous loops and error handling for simulated programs, which must not block. */
+public final class Loops
 {
     private Loops()
     {
     }
 
-    /** Repeats a step while a condition holds, with a random pause before each. */
-    static CompletableFuture<Void> repeat(
-        final LogsHost host,
-        final int meanPauseMs,
-        final BooleanSupplier continues,
+    /** Repeats a step until the faults end, with a random pause before each. */
+    public static CompletableFuture<Void> duringFaults(
+        final LogsHost host, final int maxPauseMs, final Supplier<CompletableFuture<?>> step)
+    {
+        return repeat(host, maxPauseMs, host::isFaultPeriod, step);
+    }
+
+    /** Repeats a step while a condition is true, with a random pause before each. */
+    public static CompletableFuture<Void> repeat(
+        final LogsHost host, final int maxPauseMs, final BooleanSupplier continues,
         final Supplier<CompletableFuture<?>> step)
     {
         final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -36,7 +42,7 @@ final class Loops
             @SuppressWarnings("FutureReturnValueIgnored")
             public void run()
             {
-                host.after(Duration.ofNanos(1_000L * host.random().nextInt(2_000 * meanPauseMs)))
+                host.after(Duration.ofNanos(1_000L * host.random().nextInt(1_000 * maxPauseMs)))
                     .thenCompose(due -> continues.getAsBoolean() ? step.get().thenRun(this) : complete(end))
                     .exceptionally(thrown ->
                     {
@@ -54,15 +60,15 @@ final class Loops
         return end;
     }
 
-    /** Returns a condition that holds for a random time of up to so many milliseconds. */
-    static BooleanSupplier forUpTo(final LogsHost host, final int mostMs)
+    /** Returns a condition that is true for a random time of up to {@code maxMs}. */
+    public static BooleanSupplier forUpTo(final LogsHost host, final int maxMs)
     {
-        final long endNs = host.clock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(host.random().nextInt(mostMs));
+        final long endNs = host.clock().nanoTime() + TimeUnit.MILLISECONDS.toNanos(host.random().nextInt(maxMs));
         return () -> host.clock().nanoTime() < endNs;
     }
 
     /** Ignores the failures that a fault explains, and after which a program just continues. */
-    static CompletableFuture<?> orUnknown(final CompletableFuture<?> request)
+    public static CompletableFuture<?> orUnknown(final CompletableFuture<?> request)
     {
         return request.handle((result, thrown) ->
         {
@@ -77,8 +83,16 @@ final class Loops
         });
     }
 
+    /** Completes with null if the request fails in an expected way. */
+    public static <T> CompletableFuture<T> ignoring(
+        final Predicate<Throwable> isExpected, final CompletableFuture<T> request)
+    {
+        return request.exceptionallyCompose(thrown ->
+            isExpected.test(thrown) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown));
+    }
+
     /** Repeats a request until it succeeds. It must be safe to repeat. */
-    static <T> CompletableFuture<T> untilDone(final Supplier<CompletableFuture<T>> request)
+    public static <T> CompletableFuture<T> untilDone(final Supplier<CompletableFuture<T>> request)
     {
         final CompletableFuture<T> attempt = request.get();
         return orUnknown(attempt)

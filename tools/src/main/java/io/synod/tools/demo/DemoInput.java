@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.demo;
+
+import java.nio.charset.StandardCharsets;
+
+import io.synod.tools.cli.LineFeed;
+
+/** Supplies the demo's commands: the piped lines, and generated commands until the first line. Not thread-safe. */
+final class DemoInput
+{
+    private static final int ACCOUNTS = 100;
+    private static final int ACCOUNT_STEP = 37;
+
+    private final LineFeed lines;
+    private boolean isGenerating;
+    private int generated;
+
+    /** With {@code isGenerating}, it generates commands until a line arrives. {@code lines} may then be null. */
+    DemoInput(final LineFeed lines, final boolean isGenerating)
+    {
+        this.lines = lines;
+        this.isGenerating = isGenerating;
+    }
+
+    /** The next command; null if there is none now. */
+    byte[] next()
+    {
+        final byte[] line = lines == null ? null : lines.poll();
+        isGenerating &= line == null;
+        if (!isGenerating)
+        {
+            return line;
+        }
+        generated++;
+        final String command = "transfer " + generated + ": " + generated % 1000 + " from account " +
+            generated % ACCOUNTS + " to account " + (generated + ACCOUNT_STEP) % ACCOUNTS;
+        return command.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Whether no further command will come. */
+    boolean isEnded()
+    {
+        return !isGenerating && lines.isEnded();
+    }
+
+    /** Whether the commands now come only from the piped lines. */
+    boolean isPiped()
+    {
+        return !isGenerating;
+    }
+
+    /** Whether piped lines are still waiting, or more may follow those already taken. */
+    boolean isMoreToCome()
+    {
+        return lines.waiting() > 0 || isPiped() && !lines.isEnded();
+    }
+}
