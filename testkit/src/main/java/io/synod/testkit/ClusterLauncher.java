@@ -35,7 +35,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     private final List<P> members = new CopyOnWriteArrayList<>();
     private final IntFunction<ProcessBuilder> commands;
     private final List<Path> temporary = new CopyOnWriteArrayList<>();
-    private final Thread atExit = new Thread(this::end, "synod-cluster-end");
+    private final Thread atExit = new Thread(this::cleanUp, "synod-cluster-end");
     private Path drivers;
     private int driverCount;
 
@@ -88,7 +88,10 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
         }
     }
 
-    /** Returns shared memory if it has space for this many media drivers. Containers often have only 64 MiB. */
+    /**
+     * Returns the shared memory directory if it has space for this many media drivers, and otherwise the temporary
+     * directory. Containers often have only 64 MiB of shared memory.
+     */
     public static Path driverBase(final int count)
     {
         final boolean fits = Files.isWritable(MEMORY) && MEMORY.toFile().getUsableSpace() >= count * DRIVER_BYTES;
@@ -96,8 +99,8 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     }
 
     /**
-     * Returns an unused path, in memory if possible, that is deleted at the end. Each start of a member needs a new one
-     * for its media driver, because the driver of a killed process looks alive for a while.
+     * Returns an unused path, in memory if possible, that {@link #close} deletes. Each start of a member needs a new
+     * path for its media driver, because the driver of a killed process looks alive for a while.
      */
     public Path newMemoryPath()
     {
@@ -124,7 +127,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
         return directory.resolve("member-" + memberId + ".log");
     }
 
-    /** Keeps a temporary directory after the end, because its files may explain a failure. */
+    /** Keeps {@link #close} from deleting a temporary directory, whose files may explain a failure. */
     public void keepDirectory()
     {
         temporary.remove(directory);
@@ -238,11 +241,11 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     @Override
     public void close()
     {
-        end();
+        cleanUp();
         Runtime.getRuntime().removeShutdownHook(atExit);
     }
 
-    private void end()
+    private void cleanUp()
     {
         killAll();
         temporary.forEach(path -> delete(path.toFile()));

@@ -46,7 +46,10 @@ public class JavaProcess
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** A small JVM with the class path of this one. Further options, such as {@code -Xmx512m}, override its own. */
+    /**
+     * The command line of a small JVM with this JVM's class path. The options, such as {@code -Xmx512m}, override the
+     * defaults.
+     */
     public static ProcessBuilder small(final List<String> options, final Class<?> main, final String... args)
     {
         final List<String> all = new ArrayList<>(SMALL);
@@ -65,7 +68,7 @@ public class JavaProcess
         return builder;
     }
 
-    /** A JVM with these options, the {@code --add-opens} flag that Synod needs, and this JVM's key file. */
+    /** The command line of a JVM with these options, Synod's {@code --add-opens} flag, and this JVM's key file. */
     public static ProcessBuilder command(
         final List<String> options, final String classPath, final String main, final String... args)
     {
@@ -75,7 +78,7 @@ public class JavaProcess
         return builder;
     }
 
-    /** A JVM with this JVM's key file, these options, and then the arguments, which name the program. */
+    /** The command line of a JVM with this JVM's key file and these options. The arguments name the program. */
     public static ProcessBuilder jvm(final List<String> options, final String... args)
     {
         final List<String> command = new ArrayList<>(List.of(java()));
@@ -307,14 +310,14 @@ public class JavaProcess
         }
     }
 
-    /** The end of {@link #output}. */
+    /** The last lines of {@link #output}. */
     public final List<String> lastLines(final int count)
     {
         final List<String> lines = output().lines().toList();
         return lines.subList(Math.max(0, lines.size() - count), lines.size());
     }
 
-    /** Its state and its last lines of output, for failure messages. */
+    /** Describes the process's state and its last lines of output, for failure messages. */
     @Override
     public String toString()
     {

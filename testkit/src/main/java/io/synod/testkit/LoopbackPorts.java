@@ -30,10 +30,10 @@ public final class LoopbackPorts
     private static final int BLOCKS = (LIMIT - FIRST) / BLOCK;
 
     /** Sockets that reserve this process's blocks, by binding the first port of each until the process exits. */
-    private static final List<DatagramSocket> TAKEN = new ArrayList<>();
+    private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
     /** The remaining ports of these blocks. A port that is handed out moves to the back, and may be reused later. */
-    private static final Deque<Integer> OURS = new ArrayDeque<>();
+    private static final Deque<Integer> AVAILABLE = new ArrayDeque<>();
 
     private LoopbackPorts()
     {
@@ -53,12 +53,12 @@ public final class LoopbackPorts
         int seenCount = 0;
         while (foundCount < count)
         {
-            if (seenCount == OURS.size() && !takeBlock())
+            if (seenCount == AVAILABLE.size() && !takeBlock())
             {
                 return Arrays.copyOf(found, foundCount);
             }
-            final int port = OURS.remove();
-            OURS.add(port);
+            final int port = AVAILABLE.remove();
+            AVAILABLE.add(port);
             seenCount++;
             if (isFree(host, port))
             {
@@ -76,10 +76,10 @@ public final class LoopbackPorts
             final int first = FIRST + (start + i) % BLOCKS * BLOCK;
             try
             {
-                TAKEN.add(new DatagramSocket(first, InetAddress.getLoopbackAddress()));
+                RESERVATIONS.add(new DatagramSocket(first, InetAddress.getLoopbackAddress()));
                 for (int port = first + BLOCK - 1; port > first; port--)
                 {
-                    OURS.addFirst(port);
+                    AVAILABLE.addFirst(port);
                 }
                 return true;
             }

@@ -29,7 +29,7 @@ final class ExternalCommand implements Callable<Integer>
         this.where = where;
     }
 
-    /** {@code where} says where the command is, with {@code %s} for the arguments. */
+    /** {@code where} is the error message that names the real command, with {@code %s} for the arguments. */
     static CommandLine of(final String description, final String where)
     {
         final CommandLine command = new CommandLine(new ExternalCommand(where));

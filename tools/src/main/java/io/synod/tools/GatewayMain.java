@@ -11,7 +11,7 @@ import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cluster.GatewayCommand;
 import io.synod.tools.cluster.Hangup;
 
-/** Runs the commands of a gateway's jar: the gateway's own, and {@code synod node}, which may host the gateway. */
+/** Runs the commands of a gateway's jar: the gateway's own, and {@code synod node}, which can run the gateway too. */
 public final class GatewayMain
 {
     private GatewayMain()

@@ -37,9 +37,9 @@ abstract class JournalTool extends ToolCommand
         {
             return run(journal, out);
         }
-        catch (final ConfigException mistake)
+        catch (final ConfigException ex)
         {
-            commandLine().getErr().println("synod journal: " + mistake.getMessage());
+            commandLine().getErr().println("synod journal: " + ex.getMessage());
             return Exit.USAGE;
         }
         catch (final StorageFault fault)

@@ -248,10 +248,10 @@ final class SimulateCommand extends ToolCommand
         System.out.println("FAILED " + report.failure());
         if (isToBeShrunk)
         {
-            final List<Integer> enough = Shrinker.shrink(report, MAX_SHRINK_RUNS);
-            final String numbers = enough.stream().map(String::valueOf).collect(Collectors.joining(","));
+            final List<Integer> minimal = Shrinker.shrink(report, MAX_SHRINK_RUNS);
+            final String numbers = minimal.stream().map(String::valueOf).collect(Collectors.joining(","));
             System.out.println("Smallest set of faults that reproduces it:");
-            printFaults(report.seed(), enough::contains);
+            printFaults(report.seed(), minimal::contains);
             System.out.println("./synod simulate --seed " + report.seed());
             System.out.println("./synod simulate --trace --seed " + report.seed() + " --keep " +
                 (numbers.isEmpty() ? "-1" : numbers));

@@ -83,7 +83,7 @@ final class WarmUpCommand implements Callable<Integer>
                 return exitCode;
             }
         }
-        // Its findings about this machine do not matter here.
+        // The doctor's findings about this machine do not matter here.
         run(members, "doctor");
         return 0;
     }

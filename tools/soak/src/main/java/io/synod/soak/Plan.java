@@ -18,7 +18,7 @@ final class Plan
     private final List<Procedure> round = new ArrayList<>();
     private final Random random;
 
-    /** The required procedures are names, separated by commas. */
+    /** {@code requiredNames} lists the required procedures, separated by commas. */
     Plan(final long seed, final String requiredNames)
     {
         random = new Random(seed);

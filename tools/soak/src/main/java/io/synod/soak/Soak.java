@@ -21,7 +21,7 @@ import io.synod.testkit.JavaProcess;
 /** Runs the soak test, and exits with 0 if it passes. docs/internals/soak.md lists its system properties. */
 public final class Soak
 {
-    /** No procedure starts later than this before the end of the run. */
+    /** No procedure starts if less than this time is left in the run. */
     private static final Duration RESERVE = Duration.ofSeconds(60);
 
     private final long startNs = System.nanoTime();
@@ -52,7 +52,7 @@ public final class Soak
         final Path runs = Path.of(property("directory", checkout.resolve("tools/soak/target").toString()));
         Files.createDirectories(runs);
         final Shell shell = new Shell(Files.createTempDirectory(runs.toAbsolutePath(), "run-"));
-        shell.say("seed " + seed + ", " + duration.toMinutes() + " minutes, logs in " + shell.directory());
+        shell.print("seed " + seed + ", " + duration.toMinutes() + " minutes, logs in " + shell.directory());
         // An interrupted run must not leave the build of the release behind.
         final Thread endBuild = new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy));
         Runtime.getRuntime().addShutdownHook(endBuild);
@@ -62,16 +62,16 @@ public final class Soak
         try
         {
             soak(rig);
-            shell.say("PASSED: " + applied.size() + " procedures, " + rig.ledger().totals());
+            shell.print("PASSED: " + applied.size() + " procedures, " + rig.ledger().totals());
             isPassed = true;
         }
         catch (final Exception ex)
         {
             shell.note(Stream.of(ex.getStackTrace()).map(Object::toString).collect(Collectors.joining("\n")));
-            shell.say("FAILED: " + (ex instanceof IllegalStateException ? ex.getMessage() : ex.toString()));
-            rig.ledger().violations().forEach(violation -> shell.say("violation: " + violation));
-            shell.say("seed " + seed + ", procedures so far: " + String.join(",", applied));
-            shell.say("logs and data directories are in " + shell.directory());
+            shell.print("FAILED: " + (ex instanceof IllegalStateException ? ex.getMessage() : ex.toString()));
+            rig.ledger().violations().forEach(violation -> shell.print("violation: " + violation));
+            shell.print("seed " + seed + ", procedures so far: " + String.join(",", applied));
+            shell.print("logs and data directories are in " + shell.directory());
         }
         return isPassed;
     }
@@ -101,7 +101,7 @@ public final class Soak
         {
             final Procedure procedure = plan.next();
             applied.add(procedure.name());
-            rig.shell().say(procedure.name() + " (so far " + rig.ledger().totals() + ")");
+            rig.shell().print(procedure.name() + " (so far " + rig.ledger().totals() + ")");
             procedure.apply(rig);
             checker.check();
         }

@@ -61,7 +61,7 @@ public final class BackupCommand extends ClientCommand
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final String STANDARD_OUTPUT = "-";
 
-    /** Some programs that upload a backup retry for minutes before they continue reading. */
+    /** How long the reader of standard output may stall. Some programs that upload a backup retry for minutes. */
     private static final long READER_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long MIN_RATE = 1L << 16;
@@ -185,7 +185,7 @@ public final class BackupCommand extends ClientCommand
         final ClientConfig current;
         try (ClusterAdmin admin = ClusterAdmin.connect(config))
         {
-            answers = ask(admin, stop);
+            answers = awaitMembers(admin, stop);
             current = admin.config();
         }
         if (answers.isEmpty())
@@ -271,7 +271,7 @@ public final class BackupCommand extends ClientCommand
         {
             throw new ConfigException("with --keep, " + file + " must be a directory that exists");
         }
-        if (kept == null && Files.isDirectory(file) && !BackupSet.isOne(file))
+        if (kept == null && Files.isDirectory(file) && !BackupSet.isSet(file))
         {
             throw new ConfigException(file + " is a directory: name a file in it, or add --keep");
         }
@@ -293,7 +293,7 @@ public final class BackupCommand extends ClientCommand
     }
 
     /** Returns the members that respond. Waits for any member, or for the one that {@code --from} names. */
-    private List<ClusterAdmin.Answer> ask(final ClusterAdmin admin, final StopSignal stop)
+    private List<ClusterAdmin.Answer> awaitMembers(final ClusterAdmin admin, final StopSignal stop)
         throws InterruptedException
     {
         final long deadlineNs = System.nanoTime() + timeoutNs;

@@ -19,7 +19,8 @@ import io.synod.node.FutureLog;
 import io.synod.support.Causes;
 
 /**
- * The sequences at which a restore ends the logs of a backup.
+ * A consistent cut: the sequences at which a restore ends the logs of a backup, so that no message between logs is lost
+ * or repeated.
  *
  * @param ends    by the id of the log. Empty if no cut is needed, or none could be taken.
  * @param failure why no cut could be taken; null otherwise.

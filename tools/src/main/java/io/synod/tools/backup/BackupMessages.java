@@ -40,7 +40,7 @@ public final class BackupMessages
             (names.size() > limit ? " and " + StatusFormat.number(names.size() - limit) + " more" : "");
     }
 
-    /** The topics of which a set has only some logs. */
+    /** Finds the topics of which a backup set has only some logs. */
     public static List<TopicGap> gapsIn(final BackupSet set)
     {
         final List<LogInfo> logs = set.namedLogs().stream().map(BackupSet.Log::info).toList();

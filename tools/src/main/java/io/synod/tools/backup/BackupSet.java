@@ -19,9 +19,9 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.member.membership.ChecksummedText;
 
 /**
- * The manifest of a backup of several logs. A directory holds it as the file {@code manifest}, next to the file
- * {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link StoredBackup} reads any
- * backup.
+ * The manifest of a <i>backup set</i>: a backup of several logs. The set's directory contains it as the file {@code
+ * manifest}, next to the file {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link
+ * StoredBackup} reads any backup.
  * <p>
  * A manifest has format 1, which release 0.1.0 reads, unless it reports problems or has newer log options.
  *
@@ -31,10 +31,10 @@ import io.synod.member.membership.ChecksummedText;
  */
 public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> missing, List<String> warnings)
 {
-    /** Stands for the name of log 0. */
+    /** The placeholder for the name of log 0, the main log. */
     public static final String MAIN = "(main)";
 
-    /** Stands for the named logs that could not even be listed. */
+    /** The placeholder name in {@link #missing} if the named logs could not even be listed. */
     static final String CATALOG = "(catalog)";
 
     private static final String MANIFEST = "manifest";
@@ -92,7 +92,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return MAIN.equals(name) ? "the main log" : "log '" + name + "'";
     }
 
-    /** Restoring an incomplete backup needs the operator's consent. */
+    /** Whether no log is missing and there is a cut. Restoring an incomplete backup needs the operator's consent. */
     public boolean isComplete()
     {
         return missing.isEmpty() && cut != Cut.NONE;
@@ -121,7 +121,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return directory.resolve(id + ".synod");
     }
 
-    public static boolean isOne(final Path path)
+    public static boolean isSet(final Path path)
     {
         return Files.isRegularFile(path.resolve(MANIFEST));
     }
@@ -136,7 +136,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         Files.deleteIfExists(backup);
     }
 
-    /** Deletes a whole or partial set. Fails if the directory holds other files, which it leaves. */
+    /** Deletes a whole or partial set. Fails if the directory contains other files, which it leaves. */
     static void delete(final Path directory) throws IOException
     {
         // Delete the manifest first, so that what a crash leaves is not mistaken for a complete set.

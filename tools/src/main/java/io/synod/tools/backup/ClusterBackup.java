@@ -88,7 +88,8 @@ final class ClusterBackup implements AutoCloseable
     }
 
     /**
-     * With named logs, the connection is provisional, because a copy of the main log alone is not a complete backup.
+     * Connects for a copy of the main log. With named logs, the connection is provisional: the member does not record
+     * the copy as a backup until {@link #confirm}.
      */
     private BackupClient connect(final ClientConfig config)
     {
@@ -170,7 +171,7 @@ final class ClusterBackup implements AutoCloseable
 
     private boolean tryCut(final SourceCatalog catalog) throws IOException, InterruptedException, ExecutionException
     {
-        // This also connects to each log, so that the pause is short.
+        // This also connects to each log, so that the cut pauses the logs only briefly.
         survey.ask(logs);
         cut = BackupCut.take(logs.stream().filter(log -> survey.stateOf(log).hasLeader()).toList(), settings.timeoutNs);
         if (!cut.ends().isEmpty())
@@ -187,7 +188,10 @@ final class ClusterBackup implements AutoCloseable
         return cut.failure() == null;
     }
 
-    /** A member that has lost its disk has an empty catalog until a leader refills it. */
+    /**
+     * Reports missing logs if a member knows more than were listed. A member that has lost its disk has an empty
+     * catalog until a leader refills it.
+     */
     private void checkCount()
     {
         final int known = !settings.names.isEmpty() ? 0 : survey.stateOf(main).statuses().values().stream()

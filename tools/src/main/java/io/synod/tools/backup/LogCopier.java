@@ -16,7 +16,7 @@ import io.synod.protocol.MemberSet;
 /**
  * Copies a log from the first of its replicas that can supply it.
  *
- * @param preferred the only member to ask for the main log, and the first for others; it may be null.
+ * @param preferred the only member to ask for the main log, and the first to ask for other logs; null for any.
  */
 record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier isStopped)
 {
@@ -28,7 +28,7 @@ record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier i
      *
      * @param summary null if no member has supplied the log.
      * @param from    the member that has supplied it.
-     * @param refusal why the last member could not.
+     * @param refusal why the last member that was asked could not supply it.
      */
     record Copy(BackupSummary summary, int from, String refusal)
     {

@@ -32,30 +32,30 @@ final class PipedBackup implements BackupOutput
         void run() throws IOException;
     }
 
-    private static final int ROOM = 1 << 20;
+    private static final int BUFFER_LIMIT = 1 << 20;
 
     private final OutputStream stream;
     private final Sync sync;
-    private final long patienceNs;
-    /** A daemon thread, because a reader that stops reading would block it forever. */
+    private final long timeoutNs;
+    /** The writing thread. It is a daemon, because a reader that stops reading would block it forever. */
     private final ExecutorService thread = Executors.newSingleThreadExecutor(new Daemon("synod-backup-output"));
-    private final AtomicLong waiting = new AtomicLong();
+    private final AtomicLong queuedBytes = new AtomicLong();
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
 
-    /** The latest piece, which is held back because it may contain the end of the backup. */
+    /** The latest piece, which is deferred because it may contain the end of the backup. */
     private byte[] buffered = {};
     private boolean isBegun;
-    private long waitingSeen;
+    private long lastQueuedBytes;
     private long changedNs = System.nanoTime();
 
     /**
-     * Gives up if nothing is read for {@code patienceNs}, because the member cannot truncate its log during a backup.
+     * Gives up if nothing is read for {@code timeoutNs}, because the member cannot truncate its log during a backup.
      */
-    PipedBackup(final OutputStream stream, final Sync sync, final long patienceNs)
+    PipedBackup(final OutputStream stream, final Sync sync, final long timeoutNs)
     {
         this.stream = stream;
         this.sync = sync;
-        this.patienceNs = patienceNs;
+        this.timeoutNs = timeoutNs;
     }
 
     @Override
@@ -65,23 +65,23 @@ final class PipedBackup implements BackupOutput
         {
             await();
         }
-        final long left = waiting.get();
+        final long queued = queuedBytes.get();
         final long nowNs = System.nanoTime();
-        if (left < ROOM || left != waitingSeen)
+        if (queued < BUFFER_LIMIT || queued != lastQueuedBytes)
         {
-            waitingSeen = left;
+            lastQueuedBytes = queued;
             changedNs = nowNs;
         }
-        else if (nowNs - changedNs >= patienceNs)
+        else if (nowNs - changedNs >= timeoutNs)
         {
             throw notRead();
         }
-        return left < ROOM;
+        return queued < BUFFER_LIMIT;
     }
 
     private IOException notRead()
     {
-        return new IOException("the reader has read nothing for " + TimeOption.text(patienceNs));
+        return new IOException("the reader has read nothing for " + TimeOption.text(timeoutNs));
     }
 
     @Override
@@ -90,22 +90,22 @@ final class PipedBackup implements BackupOutput
         isBegun = true;
         final byte[] next = new byte[length];
         buffer.getBytes(index, next);
-        leave(buffered);
+        enqueue(buffered);
         buffered = next;
     }
 
-    private void leave(final byte[] piece)
+    private void enqueue(final byte[] piece)
     {
-        waiting.addAndGet(piece.length);
-        then(() ->
+        queuedBytes.addAndGet(piece.length);
+        chain(() ->
         {
             stream.write(piece);
-            waiting.addAndGet(-piece.length);
+            queuedBytes.addAndGet(-piece.length);
         });
     }
 
-    /** Queues a step. It is skipped if an earlier step has failed. */
-    private void then(final Sync step)
+    /** Queues an action for the writing thread. It is skipped if an earlier action has failed. */
+    private void chain(final Sync step)
     {
         written = written.thenRunAsync(() ->
         {
@@ -132,10 +132,10 @@ final class PipedBackup implements BackupOutput
     @Override
     public void finish() throws IOException
     {
-        then(sync);
+        chain(sync);
         await();
-        leave(buffered);
-        then(sync);
+        enqueue(buffered);
+        chain(sync);
         await();
     }
 
@@ -143,7 +143,7 @@ final class PipedBackup implements BackupOutput
     {
         try
         {
-            written.get(patienceNs, TimeUnit.NANOSECONDS);
+            written.get(timeoutNs, TimeUnit.NANOSECONDS);
         }
         catch (final ExecutionException ex)
         {

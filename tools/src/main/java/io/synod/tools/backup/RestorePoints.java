@@ -15,7 +15,7 @@ import io.synod.backup.Restore;
 import io.synod.protocol.ConfigException;
 import io.synod.topics.format.TopicLogs;
 
-/** Applies {@code restore --through} to the logs of a backup, and describes what it allows. */
+/** Applies {@code restore --through} to the logs of a backup, and describes the values that the option can have. */
 public record RestorePoints(StoredBackup backup)
 {
     /** One value of the option. The name is {@link BackupSet#MAIN} for a bare number. */
@@ -118,7 +118,7 @@ public record RestorePoints(StoredBackup backup)
         }
     }
 
-    /** What an earlier end of a log means for the other logs. */
+    /** Describes how an earlier end of one log affects the other logs. */
     public static String consequenceOf(final BackupSet.Log log)
     {
         final String head = BackupSet.titleOf(log.name()) + " ends at " + log.through() + ", before the other logs. ";

@@ -9,6 +9,9 @@ import io.synod.backup.BackupWriter;
 @FunctionalInterface
 interface SetOutput
 {
-    /** Begins the copy of a log, which the caller must close. It belongs to the backup only if it is finished. */
+    /**
+     * Begins the copy of a log, which the caller must close. The copy is part of the backup only if its writer is
+     * finished.
+     */
     BackupWriter open(int id) throws IOException;
 }

@@ -37,7 +37,7 @@ final class SetStream
     /** The body is the {@linkplain BackupSet#text manifest}. */
     static final int MANIFEST = 3;
 
-    /** Starts like the backup of one log, so that older releases report a newer format. */
+    /** The stream's header. It starts like the backup of one log, so that older releases report a newer format. */
     private static final byte[] HEAD = { 'S', 'Y', 'N', 'O', 'D', 'B', 'A', 'K', 2, 0, 0, 0 };
     private static final int FRAME_HEAD_LENGTH = 12;
     private static final int MAX_BODY_LENGTH = 64 << 20;
@@ -76,7 +76,7 @@ final class SetStream
         }
     }
 
-    static boolean isOne(final Path file) throws IOException
+    static boolean isStream(final Path file) throws IOException
     {
         try (InputStream in = Files.newInputStream(file))
         {
@@ -170,7 +170,7 @@ final class SetStream
         return new IOException("backup " + file + " at byte " + position + ": " + reason + ". Use another backup.");
     }
 
-    /** The bodies of consecutive data frames. */
+    /** Reads one log's backup file from the bodies of consecutive data frames. */
     private final class Copy implements ReadableByteChannel
     {
         private final FileChannel channel;

@@ -20,7 +20,7 @@ import io.synod.node.SynodClient;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
-/** Finds the named logs of a backup, from a member's own replica of the catalog if the catalog has no leader. */
+/** Finds the named logs to back up. If the catalog has no leader, it asks one member's replica of the catalog. */
 final class SourceCatalog
 {
     private final ClusterLogs logs;

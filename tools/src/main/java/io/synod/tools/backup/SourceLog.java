@@ -27,7 +27,7 @@ import io.synod.transport.client.StartFound;
 /**
  * A log of a running cluster that is to be backed up.
  *
- * @param replicas returns the members that should have it, as in {@link MemberSet}.
+ * @param replicas returns the members that should have a replica, as a {@link MemberSet}.
  * @param copiers  opens a connection for copies, which the caller must close.
  */
 record SourceLog(
@@ -36,14 +36,15 @@ record SourceLog(
     private static final long RETRY_NS = 100_000_000L;
 
     /**
-     * The order in which the ends of logs are fixed, so that no position is ahead of the log that it points into, and
-     * the main log never refers to a transaction that commits later.
+     * The order in which a backup fixes the ends of logs: the main log, then logs that may store positions (such as
+     * consumer offsets), then logs of records. So no stored position is beyond the end of the log that it points into,
+     * and the main log never refers to a transaction that commits later.
      */
     enum Rank
     {
         MAIN, POSITIONS, RECORDS;
 
-        /** The state machine of an atomic appender's target only tracks duplicates. */
+        /** An atomic appender's target has a state machine, but that only tracks duplicates and stores no positions. */
         static Rank of(final int id, final LogOptions options)
         {
             final boolean mayContainPositions = options.machine().isPresent() && !AtomicAppender.isTarget(options);
@@ -68,7 +69,10 @@ record SourceLog(
         return id == 0 || options.machine().isPresent();
     }
 
-    /** Reads the last sequence, linearizably. Completes with nothing if the wait is over before a leader responds. */
+    /**
+     * Reads the last sequence, linearizably. The result is empty if {@code isOver} becomes true before a leader
+     * responds.
+     */
     CompletableFuture<OptionalLong> end(final BooleanSupplier isOver)
     {
         final AtomicLong next = new AtomicLong();
@@ -80,7 +84,7 @@ record SourceLog(
             .thenApply(done -> next.get() == 0 ? OptionalLong.empty() : OptionalLong.of(next.get() - 1));
     }
 
-    /** Collects the newest status of each replica, until the condition holds for them. */
+    /** Collects the newest status of each replica, until {@code isOver} accepts them. */
     CompletableFuture<Map<Integer, MemberStatus>> statuses(final Predicate<Map<Integer, MemberStatus>> isOver)
     {
         final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();

@@ -21,7 +21,7 @@ import io.synod.transport.client.MemberStatus;
  */
 record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long end, Throwable failure)
 {
-    /** A follower that lags by more slots would keep the backup waiting. */
+    /** A follower that lags by more slots is tried last, because it would keep the backup waiting. */
     private static final long MAX_LAG = 4096;
 
     static SourceState failed(final Throwable failure)
@@ -45,7 +45,10 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
         return statuses.keySet().stream().mapToLong(MemberSet::of).reduce(MemberSet.EMPTY, (some, more) -> some | more);
     }
 
-    /** A new leader has accepted what an earlier one has acknowledged, but may not know yet that it is decided. */
+    /**
+     * The slot that a copy must reach. It includes the leader's accepted slots, because a new leader may not know yet
+     * that the slots acknowledged by its predecessor are decided.
+     */
     long leastSlot()
     {
         return Math.max(leaderIn(statuses).map(leader -> leader.acceptedThrough).orElse(0L),

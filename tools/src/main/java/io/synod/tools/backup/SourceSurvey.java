@@ -39,7 +39,8 @@ final class SourceSurvey
     private final Map<Integer, SourceState> states = new ConcurrentHashMap<>();
 
     /**
-     * With {@code readsEnds}, each leader confirms the end of its log, which members before release 0.1.0 cannot do.
+     * With {@code readsEnds}, the survey asks each leader for the end of its log. Members before release 0.1.0 cannot
+     * answer that.
      */
     SourceSurvey(final long timeoutNs, final boolean readsEnds, final BooleanSupplier isStopped)
     {
@@ -91,17 +92,17 @@ final class SourceSurvey
 
     void ask(final List<SourceLog> logs) throws IOException, InterruptedException
     {
-        final Semaphore places = new Semaphore(MAX_IN_FLIGHT);
+        final Semaphore permits = new Semaphore(MAX_IN_FLIGHT);
         for (final SourceLog log : logs)
         {
-            places.acquire();
+            permits.acquire();
             final CompletableFuture<?> unused = probe(log, stateOf(log)).whenComplete((state, failure) ->
             {
                 states.put(log.id(), failure == null ? state : SourceState.failed(Causes.unwrapAll(failure)));
-                places.release();
+                permits.release();
             });
         }
-        places.acquire(MAX_IN_FLIGHT);
+        permits.acquire(MAX_IN_FLIGHT);
         refuseIfStopped();
         for (final SourceLog log : logs)
         {
@@ -129,28 +130,29 @@ final class SourceSurvey
             .thenApply(statuses -> new SourceState(statuses, end.isPresent(), end.orElse(0), null)));
     }
 
-    /** Starts a timeout, which also ends when the command is interrupted. */
+    /** Starts a timeout. The result becomes true when the time is up, or when the command is interrupted. */
     BooleanSupplier timeout()
     {
         final long startNs = System.nanoTime();
         return () -> System.nanoTime() - startNs >= timeoutNs || isStopped.getAsBoolean();
     }
 
+    /** Decides when to stop waiting for statuses: once all expected members have responded, or after a timeout. */
     private Predicate<Map<Integer, MemberStatus>> enough(final long expected, final boolean awaitsLeader)
     {
         final BooleanSupplier timeout = timeout();
         final long startNs = System.nanoTime();
-        final AtomicLong wantingNs = new AtomicLong(startNs);
+        final AtomicLong unusableNs = new AtomicLong(startNs);
         return statuses ->
         {
             final long nowNs = System.nanoTime();
             if (awaitsLeader ? SourceState.leaderIn(statuses).isEmpty() : statuses.isEmpty())
             {
-                wantingNs.set(nowNs);
+                unusableNs.set(nowNs);
                 return timeout.getAsBoolean() && (nowNs - startNs >= GRACE_NS || isStopped.getAsBoolean());
             }
             return (expected & ~SourceState.membersOf(statuses)) == MemberSet.EMPTY ||
-                nowNs - wantingNs.get() >= GRACE_NS;
+                nowNs - unusableNs.get() >= GRACE_NS;
         };
     }
 }

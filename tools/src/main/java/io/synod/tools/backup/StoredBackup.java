@@ -43,7 +43,7 @@ public final class StoredBackup
      */
     public static StoredBackup open(final Path path) throws IOException
     {
-        if (BackupSet.isOne(path))
+        if (BackupSet.isSet(path))
         {
             return new StoredBackup(
                 BackupSet.read(path), log -> BackupInput.of(BackupSet.fileOf(path, log.id())), false);
@@ -52,7 +52,7 @@ public final class StoredBackup
         {
             throw new ConfigException("there is no file " + path + ": specify a file written by 'synod backup'");
         }
-        if (SetStream.isOne(path))
+        if (SetStream.isStream(path))
         {
             final SetStream stream = new SetStream(path);
             return new StoredBackup(stream.set(), stream::input, false);
@@ -82,7 +82,7 @@ public final class StoredBackup
         return inputs.apply(log);
     }
 
-    /** Checks every byte of a log, the first time, and that it belongs to this set. */
+    /** Checks every byte of a log, and that the log belongs to this set. The result is cached. */
     public BackupSummary verify(final BackupSet.Log log) throws IOException
     {
         if (!verified.containsKey(log.id()))

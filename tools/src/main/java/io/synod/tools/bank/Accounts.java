@@ -11,8 +11,8 @@ import io.synod.transactions.AsyncTransaction;
 import io.synod.transactions.AsyncTransactionReads;
 
 /**
- * A bank whose total never changes. An empty account has no key, so transfers create and delete keys, and audits meet
- * phantoms.
+ * A bank whose total never changes. An empty account has no key, so transfers create and delete keys, which exposes
+ * audits to phantom reads.
  *
  * @param count the number of accounts.
  * @param total the money in the bank.
@@ -31,7 +31,7 @@ public record Accounts(int count, long total)
         return found.map(key -> Long.parseLong(key.text())).orElse(0L);
     }
 
-    /** Spreads the money evenly. */
+    /** Creates the accounts, and spreads the money evenly over them. */
     public CompletableFuture<Void> open(final AsyncTransaction tx)
     {
         for (int account = 0; account < count; account++)
@@ -54,11 +54,12 @@ public record Accounts(int count, long total)
     }
 
     /** Moves as much of an amount as the first account has. Returns what was moved. */
-    public CompletableFuture<Long> transfer(final AsyncTransaction tx, final int from, final int to, final long most)
+    public CompletableFuture<Long> transfer(final AsyncTransaction tx, final int from, final int to,
+        final long amountLimit)
     {
         return tx.get(keyOf(from)).thenCombine(tx.get(keyOf(to)), (source, target) ->
         {
-            final long amount = from == to ? 0 : Math.min(most, numberOf(source));
+            final long amount = from == to ? 0 : Math.min(amountLimit, numberOf(source));
             if (amount > 0)
             {
                 set(tx, from, numberOf(source) - amount);

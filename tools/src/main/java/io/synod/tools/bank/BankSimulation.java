@@ -19,12 +19,12 @@ import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
 
 /**
- * Tellers move a few coins while auditors add them up. Each teller also counts its transfers in a key, which checks the
- * outcomes that the store reported to it.
+ * A simulated workload in which tellers move small amounts between accounts while auditors add them up. Each teller
+ * also counts its transfers in a key, to check the outcomes that the store has reported.
  */
 final class BankSimulation
 {
-    /** Large values, so that a split takes several messages. */
+    /** The number of extra keys with large values, which make a split take several messages. */
     private static final int BALLAST_KEYS = 4;
     private static final int BALLAST_LENGTH = 33 << 10;
 
@@ -71,8 +71,8 @@ final class BankSimulation
     }
 
     /**
-     * The function throws if it sees a wrong total. The store may report that exception only if the reads were
-     * consistent.
+     * Adds up the accounts in a transaction that throws at a wrong total. The store may report that exception only if
+     * the reads were consistent.
      */
     private CompletableFuture<TransactionOutcome> audit(final LogsHost host, final PartitionedStore store)
     {
@@ -141,7 +141,10 @@ final class BankSimulation
         }
     }
 
-    /** Abandons the backup if a partition was created meanwhile, because that partition was not paused. */
+    /**
+     * Takes a consistent cut, and later restores it. Abandons the cut if a partition was created meanwhile, because
+     * that partition was not paused.
+     */
     private static CompletableFuture<?> backUpAndRestore(final LogsHost host)
     {
         final Map<String, Long> cut = new TreeMap<>();

@@ -16,7 +16,10 @@ import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.AsyncTransaction;
 
-/** Runs the plans of a {@link Workload} on a partitioned store. Neighboring keys lie in different lanes. */
+/**
+ * Runs the transactions of a {@link Workload} on a partitioned store. The keys are spread over three key ranges, called
+ * lanes, so that neighboring keys lie in different partitions.
+ */
 public final class ListKeys
 {
     /** The first key of each lane except the first lane. Split the store at these keys. */

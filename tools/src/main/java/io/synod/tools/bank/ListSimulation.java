@@ -16,7 +16,10 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
 
-/** Clients append to lists or overwrite registers, and the history must be strictly serializable. */
+/**
+ * A simulated workload in which clients append to lists or overwrite registers. The history must be strictly
+ * serializable.
+ */
 final class ListSimulation
 {
     private final Workload workload;

@@ -23,7 +23,10 @@ import io.synod.transactions.TransactionAbortedException;
 import io.synod.transactions.TransactionOutcome;
 import io.synod.transactions.UnknownTransactionException;
 
-/** What the simulated workloads have in common: clients that learn every outcome, splits, and the final checks. */
+/**
+ * Helpers for the simulated workloads: they open and split the store, find out the outcomes of transactions, and check
+ * the final state.
+ */
 final class SimulatedStore
 {
     static final String NAME = "store";
@@ -50,7 +53,7 @@ final class SimulatedStore
                 .thenApply(split -> store));
     }
 
-    /** Half of the clients give up early, so that many outcomes are unknown at first. */
+    /** Gives half of the clients a short timeout, so that many outcomes are unknown at first. */
     static PartitionedStore withSomeTimeout(final LogsHost host, final PartitionedStore store)
     {
         return host.number() % 2 == 0 ? store.withTimeout(Duration.ofMillis(1 + host.random().nextInt(20))) : store;
@@ -71,7 +74,7 @@ final class SimulatedStore
             CompletableFuture.completedFuture(TransactionOutcome.ABORTED) : CompletableFuture.failedFuture(cause);
     }
 
-    /** A restore drops the partitions that are newer than the backup. */
+    /** Whether a partition is missing. A restore drops the partitions that are newer than the backup. */
     static boolean isDropped(final Throwable thrown)
     {
         return Causes.hasReason(thrown, Reason.NO_SUCH_LOG);
@@ -83,7 +86,10 @@ final class SimulatedStore
             Loops.duringFaults(host, 1_200, () -> Loops.ignoring(SimulatedStore::isDropped, store.split(keys.get()))));
     }
 
-    /** Checks that no lock is left, and that the partitions own each key once and hold no other keys. */
+    /**
+     * Waits, and then checks that no lock is left, that each key belongs to one partition, and that no partition stores
+     * other keys.
+     */
     static CompletableFuture<PartitionedStore> settle(final LogsHost host)
     {
         return host.after(Duration.ofSeconds(15)).thenCompose(quiet -> open(host)).thenCompose(store ->
@@ -107,7 +113,7 @@ final class SimulatedStore
                 })));
     }
 
-    /** This commits only if no lock or claim is left. */
+    /** Writes every key again. Such a transaction commits only if no other has left a lock or claim. */
     private static CompletableFuture<List<KeyValue>> rewriteAll(final AsyncTransaction tx)
     {
         return tx.list(KeyRange.all()).thenApply(keys ->

@@ -18,9 +18,10 @@ import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
 
 /**
- * Tellers move money with adds, and with a range delete and puts. Snapshot reads must find the total, all acknowledged
- * transfers, and the same keys when they read again later in descending order. Other clients raise a counter and copy
- * it to other partitions, and no snapshot may have a copy that is ahead of the counter.
+ * The scenario {@code snapshot-reads}. Tellers move money with adds, and with a range delete and puts. Snapshot reads
+ * must find the total, all acknowledged transfers, and the same keys when they read again later in descending order.
+ * Other clients raise a counter and copy it to other partitions, and no snapshot may have a copy that is ahead of the
+ * counter.
  */
 public final class SnapshotSeeds
 {
@@ -98,7 +99,7 @@ public final class SnapshotSeeds
         return host.shared(AtomicLong.class, AtomicLong::new);
     }
 
-    /** Tolerates a truncated history, which a clock jump or a restart can cause, and timeouts. */
+    /** Checks a snapshot. Tolerates timeouts, and a truncated history, which a clock jump or a restart can cause. */
     private static CompletableFuture<?> audit(final LogsHost host, final PartitionedStore store)
     {
         final long least = acknowledged(host).get();

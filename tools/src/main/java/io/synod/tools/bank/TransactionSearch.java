@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
-/** Runs consecutive seeds of {@link TransactionSeeds} on several threads, until one fails. */
+/** Runs consecutive seeds of a simulated workload on several threads, until one fails. */
 public final class TransactionSearch
 {
     private final String scenario;
@@ -32,19 +32,19 @@ public final class TransactionSearch
     }
 
     /** Returns the first failure, with the command that replays it; null if there is none. */
-    public String run(final int threads, final long mostNs)
+    public String run(final int threads, final long maxNs)
     {
         final long startNs = System.nanoTime();
         CompletableFuture.allOf(LongStream.range(0, Math.min(threads, seeds))
-            .mapToObj(i -> CompletableFuture.runAsync(() -> work(startNs, mostNs), task -> new Thread(task).start()))
+            .mapToObj(i -> CompletableFuture.runAsync(() -> work(startNs, maxNs), task -> new Thread(task).start()))
             .toArray(CompletableFuture<?>[]::new)).join();
         return failure.get();
     }
 
-    private void work(final long startNs, final long mostNs)
+    private void work(final long startNs, final long maxNs)
     {
         for (long n = started.getAndIncrement(); n < seeds && failure.get() == null &&
-            System.nanoTime() - startNs < mostNs; n = started.getAndIncrement())
+            System.nanoTime() - startNs < maxNs; n = started.getAndIncrement())
         {
             final TransactionSeeds.Result result = runs.apply(fromSeed + n);
             result.faults().forEach((kind, count) -> faults.merge(kind, (long)count, Long::sum));

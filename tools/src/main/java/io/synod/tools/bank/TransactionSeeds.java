@@ -50,7 +50,8 @@ public final class TransactionSeeds
     public static Result run(final long seed, final Consumer<String> lines)
     {
         final String workload = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
-        // Runs without consensus try many more schedules in the same time. Only they can restore, or limit latency.
+        // Runs without consensus try many more schedules in the same time. The workloads with restores or a latency
+        // limit work only without it.
         final boolean hasConsensus =
             Math.floorMod(seed, 5) == 2 && !"bank with restores".equals(workload) && !"contention".equals(workload);
         final LogsSimulation simulation = switch (workload)

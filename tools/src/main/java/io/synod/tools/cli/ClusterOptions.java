@@ -13,7 +13,7 @@ import io.synod.node.ClientConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.OwnHost;
 
-/** The options with which a command finds its cluster. */
+/** The options that tell a command how to reach its cluster. */
 public final class ClusterOptions
 {
     @Option(
@@ -38,7 +38,7 @@ public final class ClusterOptions
     private OptionSettings settings = new OptionSettings();
 
     /** Matches the options that only clients have. */
-    private static final String OF_CLIENTS = "responseHost|maxCommandLength|times\\..*";
+    private static final String CLIENT_ONLY = "responseHost|maxCommandLength|times\\..*";
 
     /** The options from the file and the command line, not yet parsed. */
     public Properties given()
@@ -65,8 +65,8 @@ public final class ClusterOptions
             throw new ConfigException("--dir is missing: the member needs a directory, as in --dir data/" + id);
         }
         requireMembers(properties);
-        settings.warnIgnored(name -> name.matches(OF_CLIENTS), "with --id: it is for clients");
-        properties.keySet().removeIf(name -> ((String)name).matches(OF_CLIENTS));
+        settings.warnIgnored(name -> name.matches(CLIENT_ONLY), "with --id: it is for clients");
+        properties.keySet().removeIf(name -> ((String)name).matches(CLIENT_ONLY));
         return properties;
     }
 

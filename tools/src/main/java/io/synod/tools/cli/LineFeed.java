@@ -13,12 +13,12 @@ import io.synod.support.Daemon;
  */
 public final class LineFeed
 {
-    private static final int AHEAD = 1 << 14;
-    private static final int BYTES_AHEAD = 32 << 20;
+    private static final int MAX_LINES = 1 << 14;
+    private static final int MAX_BYTES = 32 << 20;
 
     /**
-     * Guarded by this. Holds at most {@link #AHEAD} lines, and {@link #BYTES_AHEAD} bytes unless a single line is
-     * longer.
+     * The lines that wait to be polled; guarded by this. There are at most {@link #MAX_LINES} lines, and {@link
+     * #MAX_BYTES} bytes unless a single line is longer.
      */
     private final Queue<byte[]> lines = new ArrayDeque<>();
     private long bytes;
@@ -66,7 +66,7 @@ public final class LineFeed
 
     private synchronized void put(final byte[] line) throws InterruptedException
     {
-        while (lines.size() >= AHEAD || !lines.isEmpty() && bytes + line.length > BYTES_AHEAD)
+        while (lines.size() >= MAX_LINES || !lines.isEmpty() && bytes + line.length > MAX_BYTES)
         {
             wait();
         }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 /** Cuts a stream into lines of bytes, without their LF or CRLF. It never waits for more than the line it returns. */
 final class LineReader
 {
-    private static final int LONGEST = 16 << 20;
+    private static final int MAX_LINE_LENGTH = 16 << 20;
     private static final int CHUNK_LENGTH = 1 << 16;
     /** The byte order mark that some editors write at the start of a file. It is not part of the first line. */
     private static final byte[] UTF_8_MARK = {(byte)0xEF, (byte)0xBB, (byte)0xBF};
@@ -55,9 +55,10 @@ final class LineReader
             {
                 position++;
             }
-            if (line.size() + position - from > LONGEST)
+            if (line.size() + position - from > MAX_LINE_LENGTH)
             {
-                throw new IOException("a line of more than " + LONGEST + " bytes: that is too long for a command");
+                throw new IOException("a line of more than " + MAX_LINE_LENGTH +
+                    " bytes: that is too long for a command");
             }
             line.write(chunk, from, position - from);
             if (position < limit)

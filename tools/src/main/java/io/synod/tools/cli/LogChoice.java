@@ -19,7 +19,9 @@ public final class LogChoice
         description = "Uses this named log; see 'synod log'. Default: the cluster's main log.")
     private String name;
 
-    /** An administration interface, with the client that it needs, if any. */
+    /**
+     * A {@link ClusterAdmin} for the chosen log, and the client to close with it. The client is null for the main log.
+     */
     public record Admin(ClusterAdmin admin, SynodClient client) implements AutoCloseable
     {
         @Override

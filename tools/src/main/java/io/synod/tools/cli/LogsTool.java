@@ -55,7 +55,7 @@ public abstract class LogsTool extends ClientCommand
         }
     }
 
-    /** Valid during {@link #run}. */
+    /** The connected client; valid during {@link #run}. */
     public final SynodClient client()
     {
         return connected;

@@ -67,7 +67,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     {
         final PrintWriter err = commandLine.getErr();
         err.println(commandLine.getCommandSpec().qualifiedName() + ": " + messageOf(problem));
-        if (!isPlain(problem))
+        if (!needsNoStackTrace(problem))
         {
             problem.printStackTrace(err);
         }
@@ -139,7 +139,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     /** The message of an exception, or its class if it has none. */
     public static String messageOf(final Throwable problem)
     {
-        return problem.getMessage() == null || !isPlain(problem) ? problem.toString() : problem.getMessage();
+        return problem.getMessage() == null || !needsNoStackTrace(problem) ? problem.toString() : problem.getMessage();
     }
 
     /** Why a file or an address cannot be used. Includes the cause's message, which may be the more useful one. */
@@ -150,7 +150,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
             (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage());
     }
 
-    /** Explains an error, without its cause. Two exception types have only a file name as their message. */
+    /** Explains an error, without its cause. It adds words for the exceptions whose message is only a file name. */
     public static String describe(final IOException problem)
     {
         if (problem instanceof AccessDeniedException)
@@ -165,7 +165,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
         return problem instanceof SynodException failure && failure.reason() == Reason.NO_SUCH_LOG;
     }
 
-    private static boolean isPlain(final Throwable problem)
+    private static boolean needsNoStackTrace(final Throwable problem)
     {
         return problem instanceof CommandFailure || isDropped(problem) ||
             problem instanceof ConfigException || problem instanceof StorageFault ||

@@ -45,7 +45,7 @@ public class OptionSettings
     private CommandSpec spec;
 
     /**
-     * Returns all options that were given for a member. The map holds the options that have dedicated flags; a null
+     * Returns all options that were given for a member. The map contains the options that have dedicated flags; a null
      * value means that the flag was not given.
      */
     public Properties ofMember(final Map<String, String> commandLine)
@@ -78,7 +78,10 @@ public class OptionSettings
         return settings.containsKey(name);
     }
 
-    /** Warns of each selected option of {@code --set}. A file may have options for other commands. */
+    /**
+     * Warns about each {@code --set} option that is ignored. Options in a file get no warning, because they may be for
+     * other commands.
+     */
     void warnIgnored(final Predicate<String> isIgnored, final String reason)
     {
         final String command = spec.commandLine().getCommandSpec().qualifiedName();

@@ -74,7 +74,10 @@ public final class StandardOutput extends FilterOutputStream
         return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
     }
 
-    /** The reader of a pipe may stop early, as head does. The error's message is no guide: it depends on the locale. */
+    /**
+     * Whether the output is a pipe, whose reader may stop early, as head does. A write error's message cannot show
+     * that, because it depends on the locale.
+     */
     private static boolean isPipe()
     {
         try

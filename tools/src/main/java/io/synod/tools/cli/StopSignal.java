@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** Detects a request to terminate the process (Ctrl-C, kill), and gives the command a moment to finish. */
 public final class StopSignal implements AutoCloseable
 {
-    private static final long PATIENCE_MS = 2000;
+    private static final long GRACE_MS = 2000;
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread hook = new Thread(this::onExit, "synod-stop");
@@ -23,7 +23,7 @@ public final class StopSignal implements AutoCloseable
         isAsked = true;
         try
         {
-            ended.await(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            ended.await(GRACE_MS, TimeUnit.MILLISECONDS);
         }
         catch (final InterruptedException ex)
         {

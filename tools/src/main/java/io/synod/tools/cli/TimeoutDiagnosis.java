@@ -52,7 +52,10 @@ public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, Strin
             Optional.of(notListening() + ": start the members, or correct --members") : Optional.empty();
     }
 
-    /** The cause if it is known, or else the hint. Members that are down do not explain why others are silent. */
+    /**
+     * The cause if it is known, or else the hint. If only some members are down, it names them before the hint, because
+     * they do not explain why the others are silent.
+     */
     public String causeOr(final String hint)
     {
         final boolean areSomeDown = !probes.areAnyAnswered() && members.stream().anyMatch(probes::isRefused);

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  */
 final class Utf16
 {
-    /** Stands for a byte that has not arrived. */
+    /** The placeholder for a byte that has not arrived. */
     static final int UNKNOWN = -1;
 
     private Utf16()
@@ -58,7 +58,10 @@ final class Utf16
         return mark == 0xFEFF || mark == 0xFFFE;
     }
 
-    /** Any two ASCII letters also encode a Chinese character in UTF-16, so a line that is text in UTF-8 is excluded. */
+    /**
+     * Whether the line is printable as UTF-16, but not as UTF-8. Any two ASCII letters also encode a Chinese character
+     * in UTF-16.
+     */
     private static boolean isText(final byte[] line, final boolean isBigEndian)
     {
         final int length = line.length & ~1;

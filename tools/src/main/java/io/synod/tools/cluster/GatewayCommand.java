@@ -25,8 +25,9 @@ import io.synod.tools.cli.ServiceCommand;
 import io.synod.tools.cli.ToolCommand;
 
 /**
- * The flags that {@code synod etcd} and {@code synod zookeeper} share. They run a {@link Server} with their gateway:
- * with a member, as a client of remote members, or, without options, with a temporary cluster of one.
+ * The base of {@code synod etcd} and {@code synod zookeeper}, with the flags that they share. These commands run a
+ * {@link Server} with their gateway: with a member, as a client of remote members, or, without options, with a
+ * temporary cluster of one.
  * <p>
  * The standard output has only the command's own few lines, which scripts read. The log goes to the standard error.
  */
@@ -102,12 +103,12 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         return commandLine().getCommandSpec().qualifiedName();
     }
 
-    private void say(final String line)
+    private void print(final String line)
     {
         out().println(name() + ": " + line);
     }
 
-    /** Chooses among the three modes, and prints the command's lines. */
+    /** Chooses among the three modes (member, client, cluster of one), and prints the command's messages. */
     private final class GatewayFront implements Server.Front
     {
         private volatile Path temporary;
@@ -194,11 +195,11 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         {
             if (listening != kind)
             {
-                log.sayListening(listening, endpoint);
+                log.printListening(listening, endpoint);
                 return;
             }
             // Scripts wait for this line.
-            say("listening on " + endpoint + (temporary == null ? "" : ", data in " + temporary + " until it ends") +
+            print("listening on " + endpoint + (temporary == null ? "" : ", data in " + temporary + " until it ends") +
                 (usesTls ? "" : ". Try: " + example(endpoint)));
         }
 
@@ -214,14 +215,14 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
             }
             catch (final TimeoutException ex)
             {
-                say("no leader yet: a majority of the members must be running. 'synod doctor' shows the details");
+                print("no leader yet: a majority of the members must be running. 'synod doctor' shows the details");
             }
             catch (final ExecutionException ex)
             {
-                if (ex.getCause() instanceof ConfigException own)
+                if (ex.getCause() instanceof ConfigException mistake)
                 {
                     // For instance, credentials without the right to read.
-                    throw own;
+                    throw mistake;
                 }
                 throw new ConfigException("the members host no " + kind.state + ", only a log: start them with '" +
                     name() + " --id 0 --members ... --dir ...'. Their response: " + ex.getCause().getMessage());

@@ -12,7 +12,8 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.GatewayOptions;
 
 /**
- * The protocols that a server can offer. The state machine of each constant includes those of the earlier constants.
+ * The protocols that a server can offer. A member runs the state machine of its last enabled gateway, which includes
+ * the state machines of the earlier constants.
  */
 public enum GatewayKind
 {
@@ -22,7 +23,7 @@ public enum GatewayKind
 
     final String product;
     final String usualAddress;
-    /** The name of the state that the members must host, for messages. */
+    /** The name of the state that the members must have, for messages. */
     final String state;
     @SuppressWarnings("ImmutableEnumChecker") // A declaration never changes once it is complete.
     final Option<String> listen;

@@ -131,7 +131,7 @@ public final class KeysCommand extends CommandGroup
             "all members, and create new credentials for the clients. Running processes reload it within a second.")
     int renew(@Parameters(paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, "added a new secret; the older ones are still valid. Copy the file to all members, create " +
+        return print(file, "added a new secret; the older ones are still valid. Copy the file to all members, create " +
             "new credentials for the clients, then run 'synod keys retire'", KeyFile.renew(file));
     }
 
@@ -143,7 +143,7 @@ public final class KeysCommand extends CommandGroup
             "Copy the file to all members.")
     int retire(@Parameters(paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, "only the newest secret is valid. Copy the file to all members; they will then ignore " +
+        return print(file, "only the newest secret is valid. Copy the file to all members; they will then ignore " +
             "clients with older credentials", KeyFile.retire(file));
     }
 
@@ -157,7 +157,7 @@ public final class KeysCommand extends CommandGroup
         @Parameters(index = "0", paramLabel = "NAME", description = "The client.") final String name,
         @Parameters(index = "1", paramLabel = "FILE", description = "The cluster's key file.") final Path file)
     {
-        return tell(file, name + " is withdrawn permanently; new credentials need another name. Copy the file to " +
+        return print(file, name + " is withdrawn permanently; new credentials need another name. Copy the file to " +
             "all members; they will then ignore this client", KeyFile.withdraw(file, name));
     }
 
@@ -178,8 +178,8 @@ public final class KeysCommand extends CommandGroup
     {
         requireOne(rights, grants);
         final String next = "copy the file to all members; they will then ignore " + name + " if it has more rights";
-        return grants != null ? tell(file, next + NEW_RELEASE, KeyFile.restrict(file, name, Grants.parse(grants))) :
-            tell(file, next, KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
+        return grants != null ? print(file, next + NEW_RELEASE, KeyFile.restrict(file, name, Grants.parse(grants))) :
+            print(file, next, KeyFile.restrict(file, Party.client(name, Party.Right.parse(rights))));
     }
 
     @Command(
@@ -240,10 +240,10 @@ public final class KeysCommand extends CommandGroup
     private int write(final Path file, final String next, final Keys keys)
     {
         KeyFile.write(file, keys);
-        return tell(file, next, keys);
+        return print(file, next, keys);
     }
 
-    private int tell(final Path file, final String next, final Keys keys)
+    private int print(final Path file, final String next, final Keys keys)
     {
         out().println(file + ": " + keys);
         out().println(next);

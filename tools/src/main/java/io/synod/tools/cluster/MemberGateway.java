@@ -27,7 +27,7 @@ public interface MemberGateway extends AutoCloseable
      */
     void configure(InetSocketAddress address, OptionValues options);
 
-    /** Creates the state machine that a member in this process must host; null if any will do. */
+    /** Creates the state machine that a member in this process must run; null if any will do. */
     ReplicatedStateMachine newMachine();
 
     /**
@@ -44,7 +44,7 @@ public interface MemberGateway extends AutoCloseable
      */
     int start(SynodClient client, ClientConfig config) throws IOException;
 
-    /** Completes when a leader responds; fails if the members do not host the state that this gateway serves. */
+    /** Completes when a leader responds; fails if the members do not have the state that this gateway serves. */
     CompletableFuture<?> status();
 
     /** Closes all connections. Does nothing if the gateway was not started. */

@@ -21,7 +21,7 @@ import io.synod.tools.cli.ToolCommand;
 
 import static io.synod.tools.cluster.GatewayFlags.with;
 
-/** The flags of {@code synod node}, which runs a {@link Server} with a member. */
+/** The command {@code synod node}, which runs a {@link Server} with a member. */
 @Command(
     name = "node",
     description = {
@@ -205,7 +205,7 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
         return options;
     }
 
-    /** An options file may configure a gateway that it does not enable; on a command line that is a mistake. */
+    /** Rejects flags for a gateway that is not enabled. An options file, in contrast, may configure such a gateway. */
     private void requireGateway(final boolean isEnabled, final String example, final String... flags)
     {
         for (final String flag : flags)
@@ -245,7 +245,7 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
             zookeeperMaxTimeoutNs);
     }
 
-    /** The standard input closes when the process that started this one is gone. */
+    /** Blocks until the standard input closes, which happens when the parent process has exited. */
     private static void awaitEndOfStdin()
     {
         try
@@ -254,7 +254,7 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
         }
         catch (final IOException ex)
         {
-            // An error counts as the end of the input.
+            // Treat an error as the end of the input.
             return;
         }
     }

@@ -24,17 +24,17 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** Kept in a field, because the JDK drops a logger with its filter if nothing refers to it. */
+    /** The node's logger. A field refers to it, because the JDK otherwise drops a logger together with its filter. */
     private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
 
     /** Redirects the node's log. It uses a filter, because handlers are closed while the JVM is still shutting down. */
-    void takeLog()
+    void captureLog()
     {
         NODE_LOGGER.setFilter(this::print);
     }
 
     /** Prints a line of the process itself, whatever {@code logLevel} is. */
-    void say(final String text)
+    void info(final String text)
     {
         print(clock.instant(), Level.INFO, subject + ": " + text);
     }
@@ -44,10 +44,10 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
         print(clock.instant(), Level.WARNING, subject + ": " + text);
     }
 
-    /** Scripts wait for this line, and read the port from it. */
-    void sayListening(final GatewayKind kind, final String endpoint)
+    /** Prints a gateway's address. Scripts wait for this line, and read the port from it. */
+    void printListening(final GatewayKind kind, final String endpoint)
     {
-        say(kind.product + "'s clients connect to " + endpoint);
+        info(kind.product + "'s clients connect to " + endpoint);
     }
 
     private boolean print(final LogRecord line)

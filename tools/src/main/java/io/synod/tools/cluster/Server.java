@@ -33,7 +33,10 @@ import io.synod.tools.cli.Mistakes;
  */
 final class Server
 {
-    /** The fault is polled, because a node that is out of memory may have no thread left to report it. */
+    /**
+     * How often to check for a fault. It is polled, because a node that is out of memory may have no thread left to
+     * report it.
+     */
     private static final long POLL_INTERVAL_MS = 50;
 
     /** What a command contributes: its flags, and the lines that it prints. */
@@ -45,7 +48,7 @@ final class Server
         /** Reports that a gateway accepts connections. */
         default void onListening(final GatewayKind kind, final String endpoint, final NodeLogFormat log)
         {
-            log.sayListening(kind, endpoint);
+            log.printListening(kind, endpoint);
         }
 
         /** Whether the member is a temporary one for a first trial, and so is not announced in the log. */
@@ -86,7 +89,7 @@ final class Server
         this.front = front;
     }
 
-    /** Returns the exit code. */
+    /** Runs the server until it stops, and returns the exit code. */
     int run() throws InterruptedException
     {
         Hangup.defer();
@@ -134,7 +137,7 @@ final class Server
         final NodeSetup member = options.member();
         lines = new NodeLogFormat(
             member == null ? "gateway" : "member " + member.config().memberId(), logWriter, Clock.systemUTC());
-        lines.takeLog();
+        lines.captureLog();
         log = member == null ? SynodClient.connect(options.client()) : launch(member);
         for (int i = 0; i < gateways.size(); i++)
         {
@@ -150,7 +153,7 @@ final class Server
         final NodeConfig config = setup.config();
         if (!front.isTrial())
         {
-            lines.say("synod " + Release.NAME + ", member " + config.memberId() + " of cluster '" +
+            lines.info("synod " + Release.NAME + ", member " + config.memberId() + " of cluster '" +
                 config.clusterName() + "' at " + config.members().address(config.memberId()).endpoint() +
                 " (UDP)" + (setup.listen().isEmpty() ? "" : ", listens at " + setup.listen()) + ", process " +
                 ProcessHandle.current().pid());
@@ -205,10 +208,10 @@ final class Server
     {
         if (!(log instanceof SynodNode node))
         {
-            lines.say("ignores SIGHUP: without a member, all options need a restart");
+            lines.info("ignores SIGHUP: without a member, all options need a restart");
             return;
         }
-        lines.say("received SIGHUP, reloading the options");
+        lines.info("received SIGHUP, reloading the options");
         try
         {
             final ServerOptions changed = front.readOptions();
@@ -228,7 +231,9 @@ final class Server
         return log instanceof SynodNode node ? node.fault() : null;
     }
 
-    /** If another thread is closing the server already, this waits for it. */
+    /**
+     * Closes everything, and returns the exit code. If another thread is closing the server already, this waits for it.
+     */
     private synchronized int close()
     {
         isStopping = true;
@@ -275,12 +280,12 @@ final class Server
         }
         catch (final Throwable ex)
         {
-            // The error that stops the server is the one to report.
+            // Ignore this: the earlier error, which stops the server, is the one to report.
             return;
         }
     }
 
-    /** Returns false if there was no memory for the message: closing the member frees some. */
+    /** Prints the fault. Returns false if there was no memory for the message; closing the member frees some. */
     private boolean tryReport()
     {
         try

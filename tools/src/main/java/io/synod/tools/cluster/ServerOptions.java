@@ -30,7 +30,9 @@ public record ServerOptions(
     private static final String COMMAND_LENGTH = "limits.maxCommandLength";
     private static final String BATCH_LENGTH = "limits.maxBatchLength";
 
-    /** Requests have up to 1.5 MiB from etcd clients, and 1 MiB from ZooKeeper clients. */
+    /**
+     * The default limit with gateways: requests have up to 1.5 MiB from etcd clients, and 1 MiB from ZooKeeper clients.
+     */
     private static final String GATEWAY_COMMAND_LENGTH = "1600k";
     private static final String GATEWAY_BATCH_LENGTH = "1604k";
 

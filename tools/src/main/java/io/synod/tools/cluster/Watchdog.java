@@ -13,8 +13,8 @@ import io.synod.tools.cli.Exit;
  */
 public final class Watchdog
 {
-    /** An orderly shutdown takes a few seconds. */
-    private static final long PATIENCE_NS = 20_000_000_000L;
+    /** How long the process may take to exit after a fault. An orderly shutdown takes a few seconds. */
+    private static final long GRACE_NS = 20_000_000_000L;
 
     private static final long INTERVAL_NS = 200_000_000L;
 
@@ -25,23 +25,23 @@ public final class Watchdog
     /** Watches a member on a daemon thread. The supplier gives the member's fault, or null as long as it runs. */
     public static void watch(final Supplier<Throwable> fault)
     {
-        watch(fault, PATIENCE_NS, () -> Runtime.getRuntime().halt(Exit.FAULT));
+        watch(fault, GRACE_NS, () -> Runtime.getRuntime().halt(Exit.FAULT));
     }
 
-    static void watch(final Supplier<Throwable> fault, final long patienceNs, final Runnable halt)
+    static void watch(final Supplier<Throwable> fault, final long graceNs, final Runnable halt)
     {
-        Daemon.start("synod-watchdog", () -> run(fault, patienceNs, halt));
+        Daemon.start("synod-watchdog", () -> run(fault, graceNs, halt));
     }
 
     /** Allocates nothing, and depends on no other thread. */
-    private static void run(final Supplier<Throwable> fault, final long patienceNs, final Runnable halt)
+    private static void run(final Supplier<Throwable> fault, final long graceNs, final Runnable halt)
     {
         while (fault.get() == null)
         {
             LockSupport.parkNanos(INTERVAL_NS);
         }
         final long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < patienceNs)
+        while (System.nanoTime() - startNs < graceNs)
         {
             LockSupport.parkNanos(INTERVAL_NS);
         }

@@ -27,10 +27,10 @@ import io.synod.tools.cli.TimeoutDiagnosis;
  */
 final class AppendRun implements AckHandler
 {
-    private static final long NEWS_NS = 2_000_000_000L;
-    private static final int AT_ONCE = 64;
+    private static final long REPORT_OBSTACLE_AFTER_NS = 2_000_000_000L;
+    private static final int MAX_BATCH = 64;
     private static final long MAX_PARK_NS = 100_000;
-    private static final long LONGEST_STEP_NS = 200_000_000L;
+    private static final long MAX_ITERATION_NS = 200_000_000L;
 
     /**
      * A line whose outcome is not printed yet. Refused lines are kept, too, so that outcomes are printed in the order
@@ -47,7 +47,7 @@ final class AppendRun implements AckHandler
     private final PrintWriter err;
     private final long timeoutNs;
     private final BooleanSupplier isStopped;
-    private final Supplier<TimeoutDiagnosis> silence;
+    private final Supplier<TimeoutDiagnosis> diagnosis;
     private final Latencies latencies = new Latencies();
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -55,7 +55,7 @@ final class AppendRun implements AckHandler
     private byte[] next;
     private long lineNumber;
     private long nowNs;
-    private long movedNs;
+    private long progressNs;
     private boolean wasConnected;
     private long reportedObstacle;
     private long acknowledged;
@@ -68,7 +68,7 @@ final class AppendRun implements AckHandler
      * @param appender  used only by this run.
      * @param printer   prints the outcomes, and is closed at the end; null for none.
      * @param isStopped whether the user has stopped the command.
-     * @param silence   probes the members when the run gives up.
+     * @param diagnosis   probes the members when the run gives up.
      */
     AppendRun(
         final Appender appender,
@@ -78,7 +78,7 @@ final class AppendRun implements AckHandler
         final PrintWriter err,
         final long timeoutNs,
         final BooleanSupplier isStopped,
-        final Supplier<TimeoutDiagnosis> silence)
+        final Supplier<TimeoutDiagnosis> diagnosis)
     {
         this.appender = appender;
         this.lines = lines;
@@ -87,13 +87,13 @@ final class AppendRun implements AckHandler
         this.err = err;
         this.timeoutNs = timeoutNs;
         this.isStopped = isStopped;
-        this.silence = silence;
+        this.diagnosis = diagnosis;
     }
 
     int run()
     {
         nowNs = System.nanoTime();
-        movedNs = nowNs;
+        progressNs = nowNs;
         long startNs = nowNs;
         boolean isOver = false;
         while (!isOver)
@@ -101,7 +101,7 @@ final class AppendRun implements AckHandler
             final long beforeNs = nowNs;
             nowNs = System.nanoTime();
             // A pause of this process does not count toward the timeout.
-            movedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
+            progressNs += Math.max(0, nowNs - beforeNs - MAX_ITERATION_NS);
             int workCount = appender.poll(this);
             if (!wasConnected && appender.isConnected())
             {
@@ -126,12 +126,12 @@ final class AppendRun implements AckHandler
         {
             if (appender.inFlight() == 0)
             {
-                movedNs = nowNs;
+                progressNs = nowNs;
             }
             return 0;
         }
         int offered = 0;
-        while (refused == 0 && offered < AT_ONCE && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)))
+        while (refused == 0 && offered < MAX_BATCH && pacer.dueNs(nowNs) <= nowNs && offerNext(pacer.dueNs(nowNs)))
         {
             pacer.take();
             offered++;
@@ -150,7 +150,7 @@ final class AppendRun implements AckHandler
         {
             if (appender.inFlight() == 0)
             {
-                movedNs = nowNs;
+                progressNs = nowNs;
             }
             return false;
         }
@@ -169,7 +169,7 @@ final class AppendRun implements AckHandler
             // A pause of the input does not count toward the timeout.
             if (waiting.isEmpty())
             {
-                movedNs = nowNs;
+                progressNs = nowNs;
             }
             waiting.add(new Waiting(lineNumber, dueNs, false));
         }
@@ -192,7 +192,7 @@ final class AppendRun implements AckHandler
     {
         latencies.add(nowNs - waiting.remove().dueNs());
         acknowledged++;
-        movedNs = nowNs;
+        progressNs = nowNs;
         print(Long.toString(sequence));
         printRefused();
     }
@@ -201,7 +201,7 @@ final class AppendRun implements AckHandler
     public void onRefused(final long requestId, final long reason)
     {
         refused++;
-        movedNs = nowNs;
+        progressNs = nowNs;
         report("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
             Appender.describe(reason));
         print("refused");
@@ -212,7 +212,7 @@ final class AppendRun implements AckHandler
     public void onUnknown(final long requestId)
     {
         unknown++;
-        movedNs = nowNs;
+        progressNs = nowNs;
         report("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired before the " +
             "line was acknowledged; it is in the log at most once");
         print("unknown");
@@ -244,13 +244,13 @@ final class AppendRun implements AckHandler
     private boolean hasTimedOut()
     {
         final boolean isWaiting = !wasConnected || next != null || appender.inFlight() > 0;
-        return isWaiting && nowNs - movedNs >= timeoutNs;
+        return isWaiting && nowNs - progressNs >= timeoutNs;
     }
 
     private void printWait()
     {
         final long obstacle = appender.obstacle();
-        if (obstacle != 0 && obstacle != reportedObstacle && nowNs - movedNs >= NEWS_NS)
+        if (obstacle != 0 && obstacle != reportedObstacle && nowNs - progressNs >= REPORT_OBSTACLE_AFTER_NS)
         {
             reportedObstacle = obstacle;
             report("synod append: still retrying: " + Appender.describe(obstacle));
@@ -285,7 +285,7 @@ final class AppendRun implements AckHandler
         if (!wasConnected && !isStopped.getAsBoolean())
         {
             report("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
-                silence.get().causeOr(Appender.describe(appender.obstacle())));
+                diagnosis.get().causeOr(Appender.describe(appender.obstacle())));
             return;
         }
         final double rate = acknowledged / Math.max(1e-9, tookNs / 1e9);
@@ -305,7 +305,7 @@ final class AppendRun implements AckHandler
             return "stopped at a refused line";
         }
         return isStopped.getAsBoolean() ? "stopped" : "gave up, nothing was acknowledged for " +
-            TimeOption.text(timeoutNs) + ", " + silence.get().causeOr("run 'synod doctor' to find the cause");
+            TimeOption.text(timeoutNs) + ", " + diagnosis.get().causeOr("run 'synod doctor' to find the cause");
     }
 
     private int exitCode()

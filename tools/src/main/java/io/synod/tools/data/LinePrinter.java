@@ -12,8 +12,8 @@ import io.synod.support.Daemon;
 /** Prints lines on a dedicated thread, because the thread that polls an appender must not wait for a slow reader. */
 final class LinePrinter implements AutoCloseable
 {
-    private static final int AHEAD = 1 << 14;
-    private static final long LOOK_MS = 500;
+    private static final int MAX_QUEUED = 1 << 14;
+    private static final long POLL_INTERVAL_MS = 500;
 
     private final PrintWriter out;
     private final BooleanSupplier isStopping;
@@ -47,7 +47,7 @@ final class LinePrinter implements AutoCloseable
     /** Whether too many lines wait for the reader. Further lines are still accepted. */
     boolean isFull()
     {
-        return thread.getQueue().size() >= AHEAD;
+        return thread.getQueue().size() >= MAX_QUEUED;
     }
 
     /** Waits until all lines are printed. */
@@ -57,10 +57,10 @@ final class LinePrinter implements AutoCloseable
         thread.shutdown();
         try
         {
-            boolean isPrinted = thread.awaitTermination(LOOK_MS, TimeUnit.MILLISECONDS);
+            boolean isPrinted = thread.awaitTermination(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
             while (!isPrinted && !isStopping.getAsBoolean())
             {
-                isPrinted = thread.awaitTermination(LOOK_MS, TimeUnit.MILLISECONDS);
+                isPrinted = thread.awaitTermination(POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
             }
         }
         catch (final InterruptedException ex)

@@ -58,7 +58,7 @@ public final class SubscriptionsCommand extends ClientCommand
         arity = "0..3",
         paramLabel = "ACTION",
         description = "'remove NAME' or 'assign NAME CLIENT'. Without an action, all subscriptions are listed.")
-    private List<String> words = List.of();
+    private List<String> arguments = List.of();
 
     @Mixin
     private LogChoice log = new LogChoice();
@@ -77,14 +77,14 @@ public final class SubscriptionsCommand extends ClientCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        if (!words.isEmpty() && !isAction("remove", 1) && !isAction("assign", 2))
+        if (!arguments.isEmpty() && !isAction("remove", 1) && !isAction("assign", 2))
         {
-            throw mistake(
-                "'" + String.join(" ", words) + "' must be 'remove NAME', 'assign NAME CLIENT', or nothing for a list");
+            throw mistake("'" + String.join(" ", arguments) +
+                "' must be 'remove NAME', 'assign NAME CLIENT', or nothing for a list");
         }
-        if (!words.isEmpty())
+        if (!arguments.isEmpty())
         {
-            warnIgnored("with '" + words.get(0) + "': only the list is printed as JSON", "--json");
+            warnIgnored("with '" + arguments.get(0) + "': only the list is printed as JSON", "--json");
         }
         final ClientConfig config = config();
         final Duration timeout = Duration.ofNanos(timeoutNs);
@@ -93,12 +93,12 @@ public final class SubscriptionsCommand extends ClientCommand
             final ClusterAdmin admin = open.admin();
             if (isAction("assign", 2))
             {
-                return assign(admin, words.get(1), words.get(2));
+                return assign(admin, arguments.get(1), arguments.get(2));
             }
             if (isAction("remove", 1) && !KeyFile.partyOf(config.transport().keys()).mayReadLog())
             {
                 // These credentials may not ask whether the name exists.
-                return remove(admin, words.get(1));
+                return remove(admin, arguments.get(1));
             }
             final List<NamedPosition> all;
             try
@@ -107,24 +107,24 @@ public final class SubscriptionsCommand extends ClientCommand
             }
             catch (final IllegalStateException cannotList)
             {
-                return words.isEmpty() ? complain(cannotList.getMessage()) : remove(admin, words.get(1));
+                return arguments.isEmpty() ? complain(cannotList.getMessage()) : remove(admin, arguments.get(1));
             }
             if (all == null)
             {
                 return giveUp(admin, "no leader of " + config.members() + " answers; run 'synod doctor'");
             }
-            if (words.isEmpty())
+            if (arguments.isEmpty())
             {
                 return print(all);
             }
-            return all.stream().anyMatch(position -> position.name().equals(words.get(1))) ?
-                remove(admin, words.get(1)) : unknown(words.get(1));
+            return all.stream().anyMatch(position -> position.name().equals(arguments.get(1))) ?
+                remove(admin, arguments.get(1)) : unknown(arguments.get(1));
         }
     }
 
-    private boolean isAction(final String action, final int arguments)
+    private boolean isAction(final String action, final int count)
     {
-        return words.size() == 1 + arguments && action.equals(words.get(0));
+        return arguments.size() == 1 + count && action.equals(arguments.get(0));
     }
 
     private int print(final List<NamedPosition> all)

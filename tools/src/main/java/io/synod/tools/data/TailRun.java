@@ -29,12 +29,12 @@ import io.synod.tools.cli.TimeOption;
  */
 final class TailRun
 {
-    /** Starts with the first command that the log still has. */
+    /** The {@code fromSequence} that means the first command that the log still has. */
     static final long FIRST_KEPT = 0;
 
-    private static final int AT_ONCE = 1024;
+    private static final int MAX_BATCH = 1024;
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
-    private static final long LONGEST_STEP_NS = 200_000_000L;
+    private static final long MAX_ITERATION_NS = 200_000_000L;
 
     private final OrderedLog log;
     private final CommandHandler printer;
@@ -44,7 +44,8 @@ final class TailRun
     private final long timeoutNs;
     private final boolean isFollowing;
     /**
-     * Counted here, because the result of a poll includes the duplicates that it skips in an atomic appender's target.
+     * The number of commands printed. A poll's result cannot supply it, because that includes the duplicates skipped in
+     * an atomic appender's target.
      */
     private long printed;
 
@@ -179,15 +180,15 @@ final class TailRun
     {
         final FutureTask<Subscription> opening = new FutureTask<>(subscribe);
         Daemon.start("synod-tail-start", opening);
-        for (long leftNs = timeoutNs; leftNs > 0 && !isStopped.getAsBoolean(); leftNs -= LONGEST_STEP_NS)
+        for (long leftNs = timeoutNs; leftNs > 0 && !isStopped.getAsBoolean(); leftNs -= MAX_ITERATION_NS)
         {
             try
             {
-                return opening.get(Math.min(leftNs, LONGEST_STEP_NS), TimeUnit.NANOSECONDS);
+                return opening.get(Math.min(leftNs, MAX_ITERATION_NS), TimeUnit.NANOSECONDS);
             }
             catch (final TimeoutException ex)
             {
-                // Checks the timeout and the stop signal.
+                // The loop checks the timeout and the stop signal.
             }
             catch (final ExecutionException ex)
             {
@@ -217,10 +218,10 @@ final class TailRun
             final long beforeNs = nowNs;
             nowNs = System.nanoTime();
             // A pause of this process or of its reader does not count toward the timeout.
-            servedNs += Math.max(0, nowNs - beforeNs - LONGEST_STEP_NS);
+            servedNs += Math.max(0, nowNs - beforeNs - MAX_ITERATION_NS);
             final long next = subscription.nextSequence();
             final long rest = Math.min(limit - printed, throughSequence - next + 1);
-            subscription.poll((int)Math.min(AT_ONCE, rest), POLL_TIMEOUT);
+            subscription.poll((int)Math.min(MAX_BATCH, rest), POLL_TIMEOUT);
             // Stop if the reader has closed the pipe, as head and less do.
             if (out.checkError())
             {

@@ -87,7 +87,10 @@ final class BankClient extends JavaProcess
         }
     }
 
-    /** A killed process may leave half a line, which would look like a shorter list. */
+    /**
+     * Reads a line, or returns null if it is incomplete. A killed process may leave half a line, which would look like
+     * a shorter list.
+     */
     private static String wholeLine(final BufferedReader in) throws IOException
     {
         final StringBuilder line = new StringBuilder();

@@ -21,8 +21,9 @@ import io.synod.transactions.TransactionAbortedException;
 import io.synod.transactions.TransactionOutcome;
 
 /**
- * A client of the bank demo, in a process that the demo can kill. For each line {@code ID PLAN} of its input it runs
- * one transaction, with a random transfer and the plan's list accesses, and prints {@code ID OUTCOME RESULTS}.
+ * A client of the bank demo, in a process that the demo can kill. Each input line {@code ID PLAN} has a plan: reads of
+ * lists and appends to them. The client runs the plan and a random transfer in one transaction, and prints {@code ID
+ * OUTCOME RESULTS}.
  */
 final class BankClientMain
 {

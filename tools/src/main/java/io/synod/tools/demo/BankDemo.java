@@ -62,7 +62,7 @@ final class BankDemo
 
     int run() throws InterruptedException
     {
-        screen.say(cluster.all.size() + " members and " + clients.size() + " clients on this machine, as separate " +
+        screen.print(cluster.all.size() + " members and " + clients.size() + " clients on this machine, as separate " +
             "processes; journals in " + cluster.directory + (cluster.isTemporary ? ", removed at the end" : ""));
         cluster.options.add("namedLogs=true");
         cluster.launcher.startAll();
@@ -101,7 +101,7 @@ final class BankDemo
             throw new ExecutionException(new IllegalStateException("--dir already has a bank: use an empty directory"));
         }
         await(store.transactAsync(ACCOUNTS::open));
-        screen.say(ACCOUNTS.count() + " accounts in 4 partitions hold " + StatusFormat.number(ACCOUNTS.total()) +
+        screen.print(ACCOUNTS.count() + " accounts in 4 partitions hold " + StatusFormat.number(ACCOUNTS.total()) +
             ". Each transaction moves money, and reads or appends to lists that reveal its order.");
         clients.forEach(BankClient::start);
     }
@@ -204,16 +204,16 @@ final class BankDemo
         }
         final long total = await(store.transactAsync(ACCOUNTS::sum));
         final Report report = Serializability.checkStrict(history.transactions());
-        screen.say(DemoScreen.bold("total: " + StatusFormat.number(total) + (total == ACCOUNTS.total() ?
+        screen.print(DemoScreen.bold("total: " + StatusFormat.number(total) + (total == ACCOUNTS.total() ?
             ", exactly as at the start" : " instead of " + StatusFormat.number(ACCOUNTS.total()))));
-        screen.say(DemoScreen.bold("history: " + report.description()));
+        screen.print(DemoScreen.bold("history: " + report.description()));
         return total == ACCOUNTS.total() && report.isValid();
     }
 
     private int fail(final String why)
     {
         cluster.launcher.keepDirectory();
-        screen.say("FAILED: " + why + "; the logs of members and clients are in " + cluster.directory);
+        screen.print("FAILED: " + why + "; the logs of members and clients are in " + cluster.directory);
         return Exit.FINDING;
     }
 }

@@ -88,20 +88,20 @@ final class Demo
     {
         plan.openInput();
         final long startNs = System.nanoTime();
-        screen.say(cluster.all.size() + " members on this machine, as separate processes, over UDP: " +
+        screen.print(cluster.all.size() + " members on this machine, as separate processes, over UDP: " +
             cluster.members);
-        screen.say("journals in " + cluster.directory +
+        screen.print("journals in " + cluster.directory +
             (cluster.isTemporary ? ", removed at the end" : ""));
         cluster.launcher.startAll();
         await("a leader is elected", () -> cluster.leader() != null);
         final DemoMember leader = cluster.leader();
-        screen.say("cluster formed in " + Latencies.text(System.nanoTime() - startNs) + (leader == null ? "" :
+        screen.print("cluster formed in " + Latencies.text(System.nanoTime() - startNs) + (leader == null ? "" :
             "; member " + leader.memberId + " leads, ballot " + Ballot.toString(leader.counter("leaderBallot"))));
     }
 
     private FailOver append(final Load load)
     {
-        screen.say("appending " + plan.describe());
+        screen.print("appending " + plan.describe());
         final long startNs = System.nanoTime();
         screen.start(startNs);
         load.pacer.start(startNs);
@@ -141,7 +141,7 @@ final class Demo
         final String leftOut = plan.leftOut(load.isCutShort());
         if (leftOut != null)
         {
-            screen.say(leftOut);
+            screen.print(leftOut);
         }
         return failOver;
     }
@@ -149,14 +149,14 @@ final class Demo
     private void printLoad(final Load load, final FailOver failOver)
     {
         final Ledger ledger = load.ledger;
-        screen.say("");
-        screen.say("commands      " + StatusFormat.number(ledger.offered()) + " offered, " +
+        screen.print("");
+        screen.print("commands      " + StatusFormat.number(ledger.offered()) + " offered, " +
             StatusFormat.number(ledger.acknowledged()) + " acknowledged, " + ledger.unknown() + " unknown");
-        screen.say("latency       " + load.latencies.full() +
+        screen.print("latency       " + load.latencies.full() +
             (plan.isKillWanted ? " (including the fail-over)" : ""));
         if (plan.isKillWanted)
         {
-            screen.say("fail-over     " + failOver.summary());
+            screen.print("fail-over     " + failOver.summary());
         }
     }
 
@@ -172,7 +172,7 @@ final class Demo
         {
             final long[] offloaded = links.stream().mapToLong(LinkStatus::offloadedBytes)
                 .filter(bytes -> bytes != LinkStatus.NO_OFFLOAD).toArray();
-            screen.say("network       Ethernet MTU; UDP offload is " + (offloaded.length == 0 ? "off" :
+            screen.print("network       Ethernet MTU; UDP offload is " + (offloaded.length == 0 ? "off" :
                 "on, and sent " + StatusFormat.bytes(Arrays.stream(offloaded).sum()) + " in bursts between members"));
         }
     }
@@ -199,7 +199,7 @@ final class Demo
             }
             final String digest = check.digest();
             digests.add(digest);
-            screen.say("member " + member.memberId + "      " + StatusFormat.number(check.read()) +
+            screen.print("member " + member.memberId + "      " + StatusFormat.number(check.read()) +
                 " commands, sequences " + check.fromSequence() + " to " + endSequence + ", digest " + digest +
                 "; of the acknowledged " + StatusFormat.number(check.acknowledged()) + " each once, at its sequence");
         }
@@ -207,7 +207,7 @@ final class Demo
         {
             throw new Failure("the members hold different orders: digests " + digests);
         }
-        screen.say(DemoScreen.bold("OK: all " + cluster.all.size() + " members hold the same " +
+        screen.print(DemoScreen.bold("OK: all " + cluster.all.size() + " members hold the same " +
             StatusFormat.number(endSequence - new OrderCheck(ledger).fromSequence() + 1) +
             " commands in the same order, and all " +
             StatusFormat.number(ledger.acknowledged()) + " acknowledged ones are in it exactly once"));
@@ -226,8 +226,8 @@ final class Demo
             if (!member.awaitEnd())
             {
                 cluster.launcher.keepDirectory();
-                screen.say("member " + member.memberId + " did not shut down cleanly:");
-                member.lastLines(LOG_LINES).forEach(line -> screen.say("  | " + line));
+                screen.print("member " + member.memberId + " did not shut down cleanly:");
+                member.lastLines(LOG_LINES).forEach(line -> screen.print("  | " + line));
             }
         }
     }
@@ -235,14 +235,14 @@ final class Demo
     private int fail(final Failure failure)
     {
         cluster.launcher.keepDirectory();
-        screen.say(DemoScreen.bold("FAILED: " + failure.getMessage()));
+        screen.print(DemoScreen.bold("FAILED: " + failure.getMessage()));
         for (final DemoMember member : cluster.all)
         {
-            screen.say("last output of member " + member.memberId +
+            screen.print("last output of member " + member.memberId +
                 (member.isAlive() ? ":" : ", which has exited:"));
-            member.lastLines(LOG_LINES).forEach(line -> screen.say("  | " + line));
+            member.lastLines(LOG_LINES).forEach(line -> screen.print("  | " + line));
         }
-        screen.say("journals and logs are kept in " + cluster.directory);
+        screen.print("journals and logs are kept in " + cluster.directory);
         return Exit.FINDING;
     }
 

@@ -28,7 +28,7 @@ final class DemoMember extends JavaProcess
         return process().pid();
     }
 
-    /** One of its counters; 0 if there is none yet. */
+    /** Reads one of the member's metrics; 0 if the current process has not written it yet. */
     long counter(final String name)
     {
         try

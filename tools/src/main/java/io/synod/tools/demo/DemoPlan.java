@@ -19,7 +19,7 @@ final class DemoPlan
     /** The leader is killed after this share of the time, or of the piped lines. */
     private static final double KILL_AFTER = 0.4;
 
-    /** Used if the number of piped lines is not known. */
+    /** If the number of piped lines is not known, the leader is killed after this many at the latest. */
     private static final int KILL_AFTER_LINES = 4096;
 
     private final int seconds;
@@ -48,7 +48,7 @@ final class DemoPlan
     }
 
     /**
-     * Also false if the system does not report whether the input is a terminal. A terminal then acts as an empty pipe
+     * Whether the input is a terminal; false if the system does not report that. A terminal then acts as an empty pipe
      * until the user types.
      */
     private static boolean isTerminal()
@@ -79,7 +79,7 @@ final class DemoPlan
     }
 
     /**
-     * The message that some piped lines were not appended; null if all were. {@code isCutShort} is true if the last
+     * Returns a message if some piped lines were not appended; null if all were. {@code isCutShort} is true if the last
      * line taken from the input was not appended.
      */
     String leftOut(final boolean isCutShort)

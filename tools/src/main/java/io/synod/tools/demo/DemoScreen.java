@@ -11,7 +11,9 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.Ballot;
 import io.synod.tools.data.Latencies;
 
-/** Prints the progress of the demo: a line each second, and one for each event. In bold only on a terminal. */
+/**
+ * Prints the progress of the demo: a line each second, and one for each event. Bold text is used only on a terminal.
+ */
 final class DemoScreen
 {
     private final PrintWriter out;
@@ -27,19 +29,19 @@ final class DemoScreen
         startNs = nowNs;
     }
 
-    void say(final String line)
+    void print(final String line)
     {
         out.println(line);
     }
 
     void event(final String what)
     {
-        say(time(System.nanoTime()) + "  " + bold(what));
+        print(time(System.nanoTime()) + "  " + bold(what));
     }
 
     void line(final long nowNs, final String text)
     {
-        say(time(nowNs) + "  " + text);
+        print(time(nowNs) + "  " + text);
     }
 
     void tick(final long nowNs, final DemoCluster cluster, final Load load)
@@ -48,7 +50,7 @@ final class DemoScreen
         cluster.all.forEach(member -> alive.add(member.isRunning() ? Integer.toString(member.memberId) : "-"));
         final DemoMember leader = cluster.leader();
         final Latencies latencies = load.recentLatencies;
-        say(time(nowNs) + "  members " + alive + "  " + (leader == null ? "no leader          " :
+        print(time(nowNs) + "  members " + alive + "  " + (leader == null ? "no leader          " :
             "leader " + leader.memberId + ", ballot " + Ballot.toString(leader.counter("leaderBallot"))) +
             "  sequence " + StatusFormat.number(load.ledger.lastSequence()) + "  " +
             StatusFormat.number(latencies.count()) + "/s  " + latencies.brief());

@@ -15,7 +15,7 @@ final class FailOver
 {
     enum Stage
     {
-        AHEAD, KILLED, ANSWERED, RESTARTED, DONE
+        BEFORE_KILL, KILLED, ANSWERED, RESTARTED, DONE
     }
 
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -25,7 +25,7 @@ final class FailOver
     private final Load load;
     private final DemoScreen screen;
     private final BooleanSupplier isDue;
-    private Stage stage = Stage.AHEAD;
+    private Stage stage = Stage.BEFORE_KILL;
     private DemoMember member;
     private int firstRequestAfterKill;
     private long killedNs;
@@ -66,7 +66,7 @@ final class FailOver
     {
         switch (stage)
         {
-            case AHEAD -> killIfDue(nowNs);
+            case BEFORE_KILL -> killIfDue(nowNs);
             case KILLED -> awaitAnswer();
             case ANSWERED -> restartIfDue(nowNs);
             case RESTARTED -> awaitCaughtUp(nowNs);

@@ -90,7 +90,7 @@ public abstract class DescribeTool extends LogsTool
         }
     }
 
-    /** Lists the first few names, and the number of remaining ones. */
+    /** Lists the first few names, and the number of the remaining ones. */
     public static String some(final List<String> names)
     {
         final int named = Math.min(names.size(), 5);

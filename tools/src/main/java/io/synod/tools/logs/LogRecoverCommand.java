@@ -151,7 +151,7 @@ final class LogRecoverCommand extends ClientCommand
         complain(message);
     }
 
-    /** Returns the results of the requests that succeed. One log's failure does not hold up the others. */
+    /** Returns the results of the requests that succeed. One log's failure does not stop the others. */
     private <T> List<T> forEach(final List<LogInfo> logs, final Function<LogInfo, CompletableFuture<T>> request)
         throws InterruptedException
     {

@@ -120,7 +120,7 @@ public final class LogSettings
         return changes;
     }
 
-    /** Keeps the exact value for comparisons, because the text is rounded. */
+    /** An option's value: exact for comparisons, and as rounded text for the output. */
     private record Value(Object exact, String text)
     {
         static Value ofSize(final OptionalLong bytes, final String absent)

@@ -24,7 +24,7 @@ final class LeaderTransfer
 {
     private static final String LOG = "log";
     private static final long POLL_MS = 200;
-    private static final long LEAST_REQUEST_NS = 5_000_000_000L;
+    private static final long MIN_REQUEST_TIMEOUT_NS = 5_000_000_000L;
 
     private final ClientConfig config;
     private final int memberId;
@@ -109,6 +109,6 @@ final class LeaderTransfer
 
     private <T> T await(final CompletableFuture<T> request) throws InterruptedException
     {
-        return CommandFailure.await(request, config, Math.max(timeoutNs, LEAST_REQUEST_NS));
+        return CommandFailure.await(request, config, Math.max(timeoutNs, MIN_REQUEST_TIMEOUT_NS));
     }
 }

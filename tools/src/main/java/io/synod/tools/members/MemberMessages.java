@@ -13,7 +13,7 @@ final class MemberMessages
     {
     }
 
-    /** How many of the voters may fail. */
+    /** Describes how many of the voters may fail. */
     static String survives(final long voters)
     {
         final int count = MemberSet.size(voters);

@@ -31,9 +31,9 @@ import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 
 /**
- * One production consumer of a group, which reports to a {@link GroupLedger}. It has a random error policy, takes
- * records singly or in batches, and pauses partitions. Its handler sometimes throws, and it tries to commit with
- * assignments that have ended.
+ * A simulated application with a real {@link TopicConsumer}, which reports to a {@link GroupLedger}. It has a random
+ * error policy, takes records singly or in batches, and pauses partitions. Its handler sometimes throws, and it tries
+ * to commit with assignments that have ended.
  */
 final class CheckedConsumer implements AssignmentListener
 {
@@ -78,7 +78,7 @@ final class CheckedConsumer implements AssignmentListener
         private static final long serialVersionUID = 1L;
     }
 
-    /** {@code areFaultsOver} is true if the faults are over, so that each handover of this consumer must be orderly. */
+    /** With {@code areFaultsOver}, each handover of a partition by this consumer must be orderly. */
     CheckedConsumer(
         final LogsHost host,
         final Topic topic,
@@ -120,7 +120,7 @@ final class CheckedConsumer implements AssignmentListener
         return host.random().nextInt(odds) == 0;
     }
 
-    /** Polls while a condition holds, and then closes the consumer. */
+    /** Polls while a condition is true, and then closes the consumer. */
     CompletableFuture<Void> runWhile(final BooleanSupplier continues)
     {
         return Loops.repeat(host, MAX_POLL_PAUSE_MS, continues, this::poll)
@@ -212,7 +212,7 @@ final class CheckedConsumer implements AssignmentListener
         return nowNs < failsUntilNs;
     }
 
-    /** The delay lets commits, handovers and crashes happen while the dead letter is in flight. */
+    /** Sends a dead letter after a delay, which lets commits, handovers and crashes happen while it is in flight. */
     private CompletableFuture<?> sendDeadLetter(final DeadLetter letter)
     {
         final Failed last = failed.get(letter.partition().orElseThrow());
@@ -224,7 +224,10 @@ final class CheckedConsumer implements AssignmentListener
             .whenComplete((done, thrown) -> sending.remove(last.assignment));
     }
 
-    /** The consumer sends the dead letter again after the first reason, and stops the partition after the second. */
+    /**
+     * Fails a dead letter. The consumer retries after {@code DISK_FULL}, and stops the partition after {@code
+     * NOT_PERMITTED}.
+     */
     private CompletableFuture<RecordId> rejection()
     {
         return CompletableFuture.failedFuture(new SynodException(

@@ -20,15 +20,15 @@ final class GroupLedger
     private final String name;
     private final List<Partition> partitions;
 
-    /** One assignment, from its announcement to its end. */
-    private static final class Turn
+    /** One assignment of a partition to a consumer, identified by its fencing token. */
+    private static final class Ownership
     {
         private final long token;
         /** The number of the record that must come next; 0 if the assignment may start with repeated records. */
         private long next;
         private boolean hasEndedInOrder;
 
-        private Turn(final long token)
+        private Ownership(final long token)
         {
             this.token = token;
         }
@@ -41,7 +41,7 @@ final class GroupLedger
         private final Map<Long, String> acknowledged = new TreeMap<>();
         /** The highest offset that skips no record. */
         private long safeOffset = 1;
-        private Turn newest = new Turn(0);
+        private Ownership newest = new Ownership(0);
     }
 
     GroupLedger(final String name, final int partitionCount)
@@ -58,23 +58,23 @@ final class GroupLedger
     void onAssigned(final Assignment assignment)
     {
         final Partition partition = partitions.get(assignment.partition());
-        final Turn previous = partition.newest;
+        final Ownership previous = partition.newest;
         if (assignment.fencingToken() <= previous.token)
         {
             check(!assignment.isHeld(), "G3", "an outdated assignment is held", assignment);
             return;
         }
-        partition.newest = new Turn(assignment.fencingToken());
+        partition.newest = new Ownership(assignment.fencingToken());
         partition.newest.next = previous.hasEndedInOrder ? previous.next : 0;
     }
 
     /** Records that the consumer gives up a partition while there are no faults. */
     void onOrderlyEnd(final Assignment assignment)
     {
-        final Turn turn = partitions.get(assignment.partition()).newest;
+        final Ownership ownership = partitions.get(assignment.partition()).newest;
         // An assignment that started with repeated records may end before it has caught up.
-        turn.hasEndedInOrder |= turn.token == assignment.fencingToken() &&
-            turn.next == partitions.get(assignment.partition()).processed.size() + 1;
+        ownership.hasEndedInOrder |= ownership.token == assignment.fencingToken() &&
+            ownership.next == partitions.get(assignment.partition()).processed.size() + 1;
     }
 
     /** Whether the partition has had a later assignment. */
@@ -92,10 +92,10 @@ final class GroupLedger
         check(!isFenced(assignment), "G3", "a consumer receives records of a partition that another one owns", what);
         check(number <= partition.processed.size() + 1, "G1", "records are skipped after " +
             partition.processed.size(), what);
-        final Turn turn = partition.newest;
-        check(turn.next == 0 || number == turn.next, "G4",
-            "an assignment or an orderly handover repeats or reorders records: expected " + turn.next, what);
-        turn.next = isFinished ? number + 1 : number;
+        final Ownership ownership = partition.newest;
+        check(ownership.next == 0 || number == ownership.next, "G4",
+            "an assignment or an orderly handover repeats or reorders records: expected " + ownership.next, what);
+        ownership.next = isFinished ? number + 1 : number;
         partition.safeOffset = Math.max(partition.safeOffset, record.sequence() + (isFinished ? 1 : 0));
         if (isFinished)
         {
@@ -103,7 +103,7 @@ final class GroupLedger
         }
     }
 
-    /** The dead letter of a record that has failed is acknowledged. Its assignment may have ended meanwhile. */
+    /** Records that a failed record's dead letter is acknowledged. The assignment may have ended meanwhile. */
     void onDeadLetter(final Assignment assignment, final TopicRecord<String> record, final long number)
     {
         final Partition partition = partitions.get(record.partition());
@@ -143,9 +143,9 @@ final class GroupLedger
             value.equals(partition.processed.get(sequence)), "G1", "an acknowledged record is missing", value)));
     }
 
-    void check(final boolean holds, final String rule, final String problem, final Object subject)
+    void check(final boolean condition, final String rule, final String problem, final Object subject)
     {
-        if (!holds)
+        if (!condition)
         {
             throw new AssertionError(rule + ": " + problem + " (" + subject + ", " + name + ")");
         }

@@ -47,7 +47,7 @@ public final class NodeSeeds
                 .thenCompose(appended -> host.logs().drop("scratch"))));
     }
 
-    /** Only the topic with its consumer group, which tries more schedules in the same time. */
+    /** Runs only the topic with its consumer group, and so tries more schedules in the same time. */
     public static final class Groups
     {
         private Groups()
@@ -60,7 +60,7 @@ public final class NodeSeeds
         }
     }
 
-    /** Only the exactly-once processing from topic to topic. */
+    /** Runs only the exactly-once processing from topic to topic. */
     public static final class Transforms
     {
         private Transforms()

@@ -36,9 +36,9 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.lag.GroupsKind;
 
 /**
- * Producers write to a topic while the consumers of a group join, leave and fail. When the faults are over, consumers
- * hand the partitions over to each other a few more times, and then read the rest. Unless the appends are atomic, two
- * operators add partitions meanwhile.
+ * A simulated workload: producers write to a topic while the consumers of a group join, leave and fail. When the faults
+ * are over, consumers hand the partitions over to each other a few more times, and then read the rest. Unless the
+ * appends are atomic, two operators add partitions meanwhile.
  */
 final class TopicWorkload
 {
@@ -89,7 +89,7 @@ final class TopicWorkload
             .programs(1, host -> Loops.duringFaults(host, 200, () -> open(host)));
     }
 
-    /** The topic may already have more partitions. */
+    /** Increases the partitions to a total. A rejection is expected if the topic already has more. */
     private CompletableFuture<?> grow(final LogsHost host, final int total)
     {
         host.tell("increases the partitions of " + name + " to " + total);
@@ -199,7 +199,7 @@ final class TopicWorkload
                 .forEach(entry -> ledger(host).onStoredOffset(entry.partition(), entry.offset().sequence())))));
     }
 
-    /** One consumer stays until the group has every record, while others come and go under load. */
+    /** The final phase: one consumer stays until the group has every record, while others come and go under load. */
     private CompletableFuture<?> finish(final LogsHost host, final Topic topic)
     {
         final GroupLedger ledger = ledger(host);

@@ -28,9 +28,9 @@ import io.synod.topics.Transformer;
 import io.synod.topics.lag.GroupsKind;
 
 /**
- * The consumers of a group run the production {@link Transformer} while they join, leave, crash and stall. The input
- * with sequence n has n modulo 3 outputs, in the partition with the same number. In the end, each output partition must
- * contain exactly these, in order.
+ * A simulated workload: the consumers of a group run the real {@link Transformer} while they join, leave, crash and
+ * stall. The input with sequence n has n modulo 3 outputs, in the output partition with the same number as its input
+ * partition. In the end, each output partition must contain exactly these outputs, in order.
  */
 record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, Topic output)
 {
@@ -83,7 +83,10 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
         return transform(() -> hasTime.getAsBoolean() && host.isFaultPeriod(), new long[PARTITIONS]);
     }
 
-    /** A handler cannot block here, so the consumer commits manually, and sometimes, once a batch is done. */
+    /**
+     * Transforms while a condition is true. A simulated handler cannot block, so the consumer commits manually, after
+     * some of its batches.
+     */
     private CompletableFuture<?> transform(final BooleanSupplier continues, final long[] doneThrough)
     {
         final Transformer<String> transformer = new Transformer<>(input, GROUP, appender, record ->

@@ -102,7 +102,10 @@ abstract class ImportCommand extends LogsTool
             "'synod topic restore'")));
     }
 
-    /** An upload that fills a disk would stop the other logs. Members check again before they write their replicas. */
+    /**
+     * Checks that each member has enough free space, because an upload that fills a disk would stop the other logs.
+     * Members check again before they write their replicas.
+     */
     private void checkDisks(final List<LogCopy> copies) throws IOException, InterruptedException
     {
         final List<ClusterAdmin.Answer> members = client().admin().status(STATUS_TIMEOUT);
@@ -120,7 +123,8 @@ abstract class ImportCommand extends LogsTool
     }
 
     /**
-     * Estimates a member's need: an even share of the replicas, or the largest log if that is more, plus one upload.
+     * Estimates the space that a member needs: an even share of the replicas, or the largest log if that is more, plus
+     * one upload.
      */
     private static long neededBytes(final List<LogCopy> copies, final int members)
     {

@@ -25,7 +25,10 @@ import io.synod.topics.format.TopicLogs;
 record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary summary, long through)
 {
     private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - ImportSource.SUFFIX.length();
-    /** A log with a state machine and no retention would be truncated at its snapshots. */
+    /**
+     * A size limit that retains everything. Without any limit, a log with a state machine would be truncated at its
+     * snapshots.
+     */
     private static final long EVERYTHING = 1L << 60;
 
     /** Checks the new name, that the log can run next to its original, and every byte of its backup. */

@@ -22,12 +22,15 @@ import io.synod.failure.Reason;
 import io.synod.tools.cli.LogsTool;
 
 /**
- * The steps that restore one log into a running cluster; see {@link ImportSource}. The log forms with all of its
- * commands or not at all, so an interrupted restore leaves only its upload.
+ * Restores one log into a running cluster. The backup file is first appended to a temporary log, the <i>upload</i>,
+ * from which the members create the log; see {@link ImportSource}. The log appears with all of its commands or not at
+ * all, so an interrupted restore leaves only its upload.
  */
 record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
 {
-    /** The members get the command's timeout, plus the time that the backup takes at this rate. */
+    /**
+     * To create a log, the members get the command's timeout plus the time that reading its backup takes at this rate.
+     */
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
 
     /** Restores a log whose name is free. */

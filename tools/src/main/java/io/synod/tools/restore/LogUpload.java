@@ -33,7 +33,7 @@ final class LogUpload implements AckHandler
         this.timeoutNs = timeoutNs;
     }
 
-    /** Returns the number of bytes, once all are acknowledged. The timeout applies to each piece. */
+    /** Uploads a backup, and returns its length once all pieces are acknowledged. The timeout applies to each piece. */
     static long send(final BackupInput input, final OrderedLog log, final long bytesPerSecond, final long timeoutNs)
         throws IOException, InterruptedException
     {

@@ -90,7 +90,7 @@ public final class RecoverCommand extends ToolCommand
     @Option(names = "--main-only", description = "Writes a single file with the main log, and ignores named logs.")
     private boolean isMainOnly;
 
-    /** Null if it was not given. */
+    /** The backup to write; null if it was not given. */
     private Path file;
 
     @Override
@@ -157,13 +157,16 @@ public final class RecoverCommand extends ToolCommand
         {
             throw new FileAlreadyExistsException(file.toString());
         }
-        else if (file != null && Files.isDirectory(file) && !BackupSet.isOne(file))
+        else if (file != null && Files.isDirectory(file) && !BackupSet.isSet(file))
         {
             throw new ConfigException(file + " is a directory, and not a backup: choose another file");
         }
     }
 
-    /** Also checks that the members are stopped, and belong together. Returns null if no main log can be read. */
+    /**
+     * Returns the directory with the most recent main log, or null if none can be read. Also checks that the members
+     * are stopped, and belong to one cluster.
+     */
     private Path findNewestMainLog(final List<Path> survivors) throws IOException
     {
         final Set<List<Long>> clusters = new HashSet<>();

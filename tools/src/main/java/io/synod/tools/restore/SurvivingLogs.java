@@ -30,7 +30,7 @@ import io.synod.tools.cli.Mistakes;
 /** Finds the logs of a cluster in the directories of its survivors, and chooses the most recent copy of each. */
 final class SurvivingLogs
 {
-    /** By id. Log 0 is the main log. */
+    /** The chosen copy of each log, by the log's id. Log 0 is the main log. */
     final NavigableMap<Integer, SurvivingCopy> copies = new TreeMap<>();
     final List<BackupSet.Missing> missing = new ArrayList<>();
     /** Sentences about copies that are known to be incomplete, and about the catalog. */
@@ -118,8 +118,8 @@ final class SurvivingLogs
     }
 
     /**
-     * Prefers the catalog's entry, which is at least as new as a node's plan, because a node writes a plan only after
-     * its catalog has the entry. Returns null if the log is unknown.
+     * Finds a log's name and options. It prefers the catalog's entry to the plan file in a replica's directory, because
+     * a node writes that file only after its catalog has the entry. Returns null if the log is unknown.
      */
     private LogPlan planOf(final int id)
     {
@@ -177,7 +177,10 @@ final class SurvivingLogs
             reason -> warnings.add(BackupSet.titleOf(name) + " may have had a more recent copy: " + reason));
     }
 
-    /** A member that has lost its replica stays a voter in the catalog until it is admitted again. */
+    /**
+     * Whether a copy is from a voter. A member that has lost its replica is still listed as a voter, but also as
+     * absent, until it is admitted again.
+     */
     private boolean isVoter(final SurvivingCopy copy)
     {
         final CatalogEntry entry = catalog.entry(copy.id());

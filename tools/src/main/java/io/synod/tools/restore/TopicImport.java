@@ -24,13 +24,14 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Restores a topic into a running cluster. No client can open or complete a topic without its partition 0, so that is
- * restored last. Its upload is created first, and keeps clients from creating the topic meanwhile. The upload's id
- * becomes the topic's id, by which a repeated command recognizes the logs of an interrupted one.
+ * Restores a topic into a running cluster. No client can open or complete a topic without its partition 0, so that
+ * partition is restored last. But its upload (see {@link LogImport}) is created first, as a <i>marker</i> that keeps
+ * clients from creating the topic meanwhile. The marker's id becomes the topic's id, by which a repeated command
+ * recognizes the logs of an interrupted one.
  */
 final class TopicImport
 {
-    /** Marks an upload as the remains of a topic, which 'synod topic drop' deletes. No topic has this id. */
+    /** The topic id of uploads. No topic has it, so 'synod topic drop' deletes such logs as the remains of a topic. */
     private static final int NO_TOPIC = 0;
     private static final int OFFSETS_PER_COMMIT = 16;
 
@@ -107,7 +108,10 @@ final class TopicImport
         }
     }
 
-    /** Call this after the marker was dropped: partition 0 then exists already, or will never form. */
+    /**
+     * Drops the restored logs unless partition 0 is among them. Call this after the marker was dropped: partition 0
+     * then exists already, or never will.
+     */
     private void dropIncomplete(final LogInfo marker) throws InterruptedException
     {
         final List<LogInfo> parts = partsOf(marker);
@@ -182,8 +186,8 @@ final class TopicImport
     }
 
     /**
-     * Deletes the offsets of partitions that were added during the backup. The copy lacks these partitions, and may
-     * later get different ones with the same numbers.
+     * Adapts an offset to the copy, or deletes it if its partition was added during the backup. The copy lacks that
+     * partition, and may later get a different one with the same number.
      */
     private Op rewritten(final StoredGroups.Entry entry)
     {
@@ -195,8 +199,9 @@ final class TopicImport
     }
 
     /**
-     * Partition 0 has no id yet, so the new offsets name no log; consumers still check their time. An offset that did
-     * not fit the original partition must not fit the copy either.
+     * Returns an offset for the copy of a partition. It names no log, because partition 0 has no id yet; consumers
+     * still check the offset's timestamp. An offset that did not fit the original partition must not fit the copy
+     * either.
      */
     static GroupOffset moved(final GroupOffset offset, final int originalLogId)
     {

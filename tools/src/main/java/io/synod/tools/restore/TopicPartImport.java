@@ -38,7 +38,10 @@ record TopicPartImport(LogImport steps, TopicLogs names)
         return copy.with(TopicLogs.withTopicId(TopicLogs.firstOptions(copy.options(), live.partitions()), topicId));
     }
 
-    /** An offset that names no log would seem to fit the restored partition once that has grown past it. */
+    /**
+     * Marks the partition's offsets that name no log as lost. Otherwise they would seem valid once the restored
+     * partition has grown past them.
+     */
     private void markLostOffsets(final String partition) throws InterruptedException
     {
         final LogsTool tool = steps.tool();

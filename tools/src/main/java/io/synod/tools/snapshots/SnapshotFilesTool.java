@@ -56,7 +56,10 @@ abstract class SnapshotFilesTool extends ToolCommand
         }
     }
 
-    /** Searches from the highest id, because a dropped log with the same name and a lower id may still exist. */
+    /**
+     * Finds the named log's directory. It searches from the highest id, because a dropped log with the same name and a
+     * lower id may still exist.
+     */
     private Path replicaDirectory()
     {
         final LogDirectories logs = new LogDirectories(directory);

@@ -75,42 +75,42 @@ public final class DoctorCommand extends ClientCommand
     public Integer call() throws InterruptedException
     {
         final List<Answer> before;
-        final ClientConfig present;
+        final ClientConfig current;
         // Use a new client for each poll: the media driver would drop one that is idle during a long pause.
         try (ClusterAdmin admin = ClusterAdmin.connect(config()))
         {
             before = admin.status(Duration.ofNanos(timeoutNs));
-            present = admin.config();
+            current = admin.config();
         }
         TimeUnit.NANOSECONDS.sleep(pauseNs);
         final List<Answer> now;
-        try (ClusterAdmin admin = ClusterAdmin.connect(present))
+        try (ClusterAdmin admin = ClusterAdmin.connect(current))
         {
             now = admin.status(Duration.ofNanos(timeoutNs));
         }
         final PrintWriter out = out();
-        final TimeoutDiagnosis silence = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
-            Probes.ask(present.clusterName(), KeyFile.readIfNamed(present.transport().keys()), now, timeoutNs));
-        final int exitCode = tell(before, now, silence, present, out);
-        if (silence.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
+        final TimeoutDiagnosis diagnosis = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
+            Probes.ask(current.clusterName(), KeyFile.readIfNamed(current.transport().keys()), now, timeoutNs));
+        final int exitCode = report(before, now, diagnosis, current, out);
+        if (diagnosis.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
-            StatusFormat.printKeyAdvice(present.transport().keys(), now, out);
+            StatusFormat.printKeyAdvice(current.transport().keys(), now, out);
         }
         LinkFormat.print(out, now);
         return exitCode;
     }
 
-    private int tell(
-        final List<Answer> before, final List<Answer> now, final TimeoutDiagnosis silence, final ClientConfig config,
+    private int report(
+        final List<Answer> before, final List<Answer> now, final TimeoutDiagnosis diagnosis, final ClientConfig config,
         final PrintWriter out) throws InterruptedException
     {
-        final Probes probes = silence.probes();
+        final Probes probes = diagnosis.probes();
         if (now.stream().allMatch(answer -> answer.reach() == Reach.NOBODY) && !probes.areAnyAnswered())
         {
             out.println("no member is reachable from here:");
             now.forEach(answer -> out.println("  member " + answer.address().memberId() + " at " +
                 answer.address().endpoint()));
-            out.println(silence.causeOr(
+            out.println(diagnosis.causeOr(
                 "Possible causes: no member is running, --members has wrong addresses, UDP is blocked, the " +
                 "members do not accept this command's credentials, or all of them are stalled by their disks."));
             return Exit.UNREACHABLE;
@@ -148,7 +148,10 @@ public final class DoctorCommand extends ClientCommand
         return Exit.FINDING;
     }
 
-    /** Reports only gaps that outlast the pause, because a topic or store is created and dropped one log at a time. */
+    /**
+     * Finds topics and stores that lack a log. It reports only those that still do after the pause, because they are
+     * created and dropped one log at a time.
+     */
     private List<Symptom> findMissingParts(final ClientConfig config, final boolean isOtherwiseHealthy)
         throws InterruptedException
     {
@@ -178,7 +181,7 @@ public final class DoctorCommand extends ClientCommand
         }
     }
 
-    /** The sentence has the form "problem: next step". */
+    /** Converts a sentence of {@link MissingParts}, which has the form "problem: next step". */
     private static Symptom symptomOf(final String gap)
     {
         final String[] parts = gap.split(": ", 2);

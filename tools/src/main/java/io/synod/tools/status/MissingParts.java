@@ -24,7 +24,7 @@ public final class MissingParts
     {
     }
 
-    /** Returns a sentence with the next step for each gap among the logs whose names start with the prefix. */
+    /** Returns a sentence with the next step for each topic or store under the prefix that lacks a log. */
     public static CompletableFuture<List<String>> find(final NamedLogs logs, final String prefix)
     {
         final CompletableFuture<List<String>> stores = logs.list("").thenCompose(all -> StoreGaps.find(logs,

@@ -82,8 +82,8 @@ public final class StatusCommand extends ClientCommand
             answers = admin.status(Duration.ofNanos(timeoutNs));
         }
         final long answered = answers.stream().filter(answer -> answer.status() != null).count();
-        final TimeoutDiagnosis silence = answered == 0 ? TimeoutDiagnosis.probe(config) : null;
-        final Optional<String> cause = silence == null ? Optional.empty() : silence.cause();
+        final TimeoutDiagnosis diagnosis = answered == 0 ? TimeoutDiagnosis.probe(config) : null;
+        final Optional<String> cause = diagnosis == null ? Optional.empty() : diagnosis.cause();
         if (isJsonWanted)
         {
             StatusJson.print(out, answers);
@@ -101,7 +101,7 @@ public final class StatusCommand extends ClientCommand
                     " to respond: raise --timeout");
             }
             // A member that answers a probe accepts this command's credentials.
-            if (silence == null || !silence.probes().areAnyAnswered())
+            if (diagnosis == null || !diagnosis.probes().areAnyAnswered())
             {
                 StatusFormat.printKeyAdvice(config.transport().keys(), answers, out);
             }
@@ -137,7 +137,7 @@ public final class StatusCommand extends ClientCommand
         }
     }
 
-    /** Explains an error. The first two exception types have only a file name as their message. */
+    /** Explains why a data directory cannot be read, as the end of a sentence that begins with its path. */
     public static String problemOf(final IOException problem)
     {
         if (problem instanceof NoSuchFileException)

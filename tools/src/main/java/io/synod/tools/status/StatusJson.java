@@ -141,7 +141,7 @@ final class StatusJson
         writeSecondsUntilFull(json, log.secondsUntilFull());
     }
 
-    /** Null if the disk does not fill up, or that is not known. */
+    /** Writes null if the disk is not filling up, or if that is not known. */
     private static void writeSecondsUntilFull(final JsonGenerator json, final long seconds) throws IOException
     {
         JsonLines.writeNumber(json, "secondsUntilFull", seconds, seconds == LogStatus.NEVER);

@@ -59,7 +59,7 @@ final class StatusTable
         NamedLogsTables.lines(answers).forEach(out::println);
     }
 
-    /** The table without possible causes, for when no member responds and the cause is known. */
+    /** Prints the table without guessing at causes, for when no member responds and the cause is known. */
     static void printSilent(final PrintWriter out, final List<Answer> answers)
     {
         printHeader(out);

@@ -47,11 +47,14 @@ public final class TopCommand extends ClientCommand
 {
     /** Moves the cursor to the upper left corner, and clears the screen. */
     private static final String CLEAR = "\u001b[H\u001b[J";
-    /** Independent of the interval: a short one must not make healthy members look unreachable. */
+    /**
+     * How long to wait for the members. It is independent of the interval, so that a short interval does not make them
+     * look unreachable.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** The longest sleep between requests, because the media driver drops a client that stays idle for too long. */
-    private static final long LONGEST_REST_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_SLEEP_NS = TimeUnit.SECONDS.toNanos(5);
 
     @Option(
         names = "--interval",
@@ -73,7 +76,7 @@ public final class TopCommand extends ClientCommand
             long beforeNs = System.nanoTime();
             for (long i = 0; i < count; i++)
             {
-                rest(admin);
+                sleep(admin);
                 final List<Answer> now = admin.status(TIMEOUT);
                 final long nowNs = System.nanoTime();
                 if (now.size() == before.size())
@@ -91,21 +94,21 @@ public final class TopCommand extends ClientCommand
         }
     }
 
-    private void rest(final ClusterAdmin admin) throws InterruptedException
+    private void sleep(final ClusterAdmin admin) throws InterruptedException
     {
         final long endNs = System.nanoTime() + intervalNs;
-        while (endNs - System.nanoTime() > LONGEST_REST_NS)
+        while (endNs - System.nanoTime() > MAX_SLEEP_NS)
         {
-            TimeUnit.NANOSECONDS.sleep(LONGEST_REST_NS);
+            TimeUnit.NANOSECONDS.sleep(MAX_SLEEP_NS);
             admin.status(TIMEOUT);
         }
         TimeUnit.NANOSECONDS.sleep(endNs - System.nanoTime());
     }
 
-    private void print(final String clusterName, final ClusterSample look)
+    private void print(final String clusterName, final ClusterSample sample)
     {
         final PrintWriter out = out();
         out.print(Ansi.AUTO.enabled() ? CLEAR : "");
-        TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, look).forEach(out::println);
+        TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, sample).forEach(out::println);
     }
 }

@@ -118,7 +118,10 @@ final class ConsumeCommand extends TopicsTool
         }
     }
 
-    /** An idle consumer has not necessarily read everything: its partitions, or its group, may be unavailable. */
+    /**
+     * Reports the logs that do not respond. An idle consumer has not necessarily read everything: its partitions, or
+     * its group, may be unavailable.
+     */
     private int reportUnavailable(final TopicConsumer consumer) throws InterruptedException
     {
         final Topic topic = consumer.topic();
@@ -158,7 +161,7 @@ final class ConsumeCommand extends TopicsTool
         return since == null ? options : options.withStart(Start.time(since));
     }
 
-    /** Flushes each record, because it may be committed as soon as this method returns. */
+    /** Prints and flushes a record, because its offset may be committed as soon as this method returns. */
     private void print(final TopicRecord<byte[]> record, final PrintWriter out, final JsonLines lines)
     {
         final byte[] key = record.keyBytes();

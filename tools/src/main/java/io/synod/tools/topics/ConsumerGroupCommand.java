@@ -53,7 +53,7 @@ import io.synod.topics.format.TopicLogs;
     })
 public final class ConsumerGroupCommand extends CommandGroup
 {
-    /** A command that shows lag, also while parts of it are unknown. */
+    /** The base of the commands that show a group's lag, which may be unknown for some partitions. */
     abstract static class LagTool extends TopicsTool
     {
         static String text(final long value)

@@ -21,7 +21,10 @@ import io.synod.topics.format.PartitionErrors;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
-/** The failures and counts that the consumers of a topic's groups have reported, as tables and as JSON. */
+/**
+ * The failures that the consumers of a topic's groups have reported, and their counts of skipped records and dead
+ * letters. It formats them as tables and as JSON.
+ */
 record GroupErrors(Map<GroupKeys, SortedMap<Integer, PartitionErrors>> byGroup)
 {
     /** Reads the groups whose name, followed by a slash, starts with the prefix. */
@@ -45,7 +48,7 @@ record GroupErrors(Map<GroupKeys, SortedMap<Integer, PartitionErrors>> byGroup)
         return of(group).values().stream().filter(PartitionErrors::isStopped).count();
     }
 
-    /** The tables of the failures and of the counts, each with its header. None is empty. */
+    /** The tables of the failures and of the counts, each with its header. Empty tables are left out. */
     List<List<List<String>>> tables(final GroupStatus group)
     {
         final List<List<String>> failures = new ArrayList<>();

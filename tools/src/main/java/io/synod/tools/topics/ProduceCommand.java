@@ -158,8 +158,9 @@ final class ProduceCommand extends TopicsTool
     }
 
     /**
-     * Only the cluster knows the length limit and the rights, and its refusal would arrive after later lines were
-     * stored. So the first record of each partition, and each record that is longer than all before it, is a probe.
+     * Sends a record. Only the cluster knows the length limit and the rights, and its refusal would arrive after later
+     * lines were stored. So nothing follows the first record of a partition, or a record that is longer than all before
+     * it, until that record is acknowledged.
      */
     private void send(final Topic topic, final Optional<EncodedRecord> encoded) throws InterruptedException
     {

@@ -77,7 +77,10 @@ final class TopicAlterCommand extends TopicsTool
         return new TopicParts(names, await(logs().list(names.prefix())));
     }
 
-    /** Compares every log, so that the completion of an earlier interrupted change is reported too. */
+    /**
+     * Prints the changes. It compares every log, so that it also reports the completion of an earlier interrupted
+     * change.
+     */
     private void report(final TopicParts before) throws InterruptedException
     {
         final Map<String, LogOptions> old =

@@ -35,7 +35,7 @@ abstract class TopicsTool extends LogsTool
         return run(Topics.on(logs));
     }
 
-    /** Valid during {@link #run(Topics)}. */
+    /** The cluster's named logs; valid during {@link #run(Topics)}. */
     final NamedLogs logs()
     {
         return client().logs();

@@ -33,7 +33,7 @@ import io.synod.tools.cli.TimeOption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A command that reads the branch tables of a store. */
+/** The base of the {@code xa} commands. It reads each application's table of XA transaction branches from a store. */
 abstract class XaStoreCommand extends ClientCommand
 {
     @Mixin

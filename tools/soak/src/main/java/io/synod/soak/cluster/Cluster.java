@@ -14,7 +14,7 @@ import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
-/** The members, and the operator's {@code synod} command. */
+/** The cluster under test: it starts the members, and runs {@code synod} commands as an operator would. */
 public final class Cluster
 {
     /** The cluster's key file, in the directory of the run. */
@@ -64,7 +64,7 @@ public final class Cluster
         }
     }
 
-    /** Prepares a machine with a new id. */
+    /** Prepares the files of a member with a new id, but does not start it. */
     public Member newMember() throws IOException
     {
         final int gatewayIndex = IntStream.range(0, GATEWAY_ADDRESSES)

@@ -11,7 +11,10 @@ import io.synod.testkit.JavaProcess;
 /** A member's disk: a tmpfs where this process may mount one, and otherwise a directory. */
 public final class Disk
 {
-    /** So large that {@code synod doctor} does not warn that the disk is filling up. Only used pages take memory. */
+    /**
+     * The size of the tmpfs: so large that {@code synod doctor} does not warn of a filling disk. Only used pages take
+     * memory.
+     */
     private static final String SIZE = "size=256g";
 
     private final Path path;
@@ -35,14 +38,14 @@ public final class Disk
     public void fill() throws IOException
     {
         final long used = Files.getFileStore(path).getTotalSpace() - Files.getFileStore(path).getUnallocatedSpace();
-        shell.must("mount", "-o", "remount,size=" + (used + (16 << 20)), path.toString());
+        shell.require("mount", "-o", "remount,size=" + (used + (16 << 20)), path.toString());
         shell.run(new ProcessBuilder("dd", "if=/dev/zero", "bs=4k", "of=" + path.resolve("ballast")), "dd");
     }
 
     /** Undoes {@link #fill}. */
     public void free() throws IOException
     {
-        shell.must("mount", "-o", "remount," + SIZE, path.toString());
+        shell.require("mount", "-o", "remount," + SIZE, path.toString());
         Files.delete(path.resolve("ballast"));
     }
 
@@ -71,7 +74,7 @@ public final class Disk
 
     public void erase() throws IOException
     {
-        shell.must("rm", "-rf", data().toString());
+        shell.require("rm", "-rf", data().toString());
     }
 
     /** Unmounts the disk. With {@code isKept}, its files stay at the same path. */
@@ -81,7 +84,7 @@ public final class Disk
         {
             final Path copy = Path.of(path + ".copy");
             final boolean isCopied = isKept && JavaProcess.isDone("cp", "-a", data().toString(), copy.toString());
-            shell.must("umount", "-l", path.toString());
+            shell.require("umount", "-l", path.toString());
             if (isCopied)
             {
                 Files.move(copy, data());

@@ -76,10 +76,10 @@ public final class Installation
         final Path sources = checkout.resolve("tools/soak/target/release-" + RELEASE);
         if (!Files.exists(sources.resolve("built")))
         {
-            shell.say("building the release " + RELEASE);
+            shell.print("building the release " + RELEASE);
             final String archive = Files.createDirectories(sources).resolve("sources.tar").toString();
-            shell.must("git", "-C", checkout.toString(), "archive", "--output", archive, RELEASE);
-            shell.must("tar", "-xf", archive, "-C", sources.toString());
+            shell.require("git", "-C", checkout.toString(), "archive", "--output", archive, RELEASE);
+            shell.require("tar", "-xf", archive, "-C", sources.toString());
             shell.run(new ProcessBuilder("./mvnw", "-B", "-q", "-Dmaven.test.skip", "-Dsynod.failOnWarning=false",
                 "package", "-am", "-pl", "gateways/etcd,gateways/zookeeper,integrations/jdbc,integrations/xa")
                 .directory(sources.toFile()), "mvnw package").orThrow();
@@ -88,7 +88,7 @@ public final class Installation
         return sources;
     }
 
-    /** Whether it is the last release, and so lacks newer API. */
+    /** Whether this version is the last release, and so lacks newer API. */
     public boolean isRelease()
     {
         return isRelease;

@@ -20,7 +20,10 @@ public final class Member
     private static final long EXIT_SECONDS = 120;
     private static final int PROBE_TIMEOUT_MS = 5000;
 
-    /** Short segments let a disk fill up. Long timeouts keep a busy machine from causing elections. */
+    /**
+     * The options of all members. Short segments let a disk fill up. Long timeouts keep a busy machine from causing
+     * elections.
+     */
     private static final String OPTIONS = """
         namedLogs=true
         retention.age=1440min
@@ -74,13 +77,13 @@ public final class Member
         return id + "=127.0.0.1:" + port;
     }
 
-    /** Takes effect at the next start. */
+    /** Chooses a new UDP port, from the next start on. */
     public void changeAddress()
     {
         port = LoopbackPorts.find(1)[0];
     }
 
-    /** Takes effect at the next start. */
+    /** Changes the member's version, from the next start on. */
     public void install(final Installation version)
     {
         installation = version;

@@ -33,12 +33,13 @@ public final class Shell
     }
 
     /** Prints a line with the time since the start, and adds it to the transcript. */
-    public void say(final String line)
+    public void print(final String line)
     {
         System.out.println(stamp() + line);
         note(line);
     }
 
+    /** Adds text to the transcript only. */
     public synchronized void note(final String text)
     {
         try
@@ -59,7 +60,7 @@ public final class Shell
     }
 
     /** Runs a program that must succeed. */
-    public String must(final String... command) throws IOException
+    public String require(final String... command) throws IOException
     {
         return run(new ProcessBuilder(command), String.join(" ", command)).orThrow();
     }

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
  * Accounts for every record. A <i>stream</i> is the records of one writer. An <i>audit</i> reads back all that a
  * stream, or a consumer's copy of it, contains. Times are {@link System#nanoTime} values. This class is thread-safe.
  * <p>
- * A <i>violation</i> is final. <i>Arrears</i> are what may still arrive.
+ * A <i>violation</i> is a broken guarantee, and is never withdrawn. <i>Arrears</i> are records that a consumer lacks,
+ * but may still receive. A loss is <i>announced</i> if an operator's command has said that it will happen.
  */
 public final class Ledger
 {

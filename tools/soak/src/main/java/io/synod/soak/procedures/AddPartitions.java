@@ -12,8 +12,8 @@ import io.synod.soak.workloads.Orders;
 /** Adds a partition to the topic, with or without running clients. No consumer may skip its first records. */
 final class AddPartitions implements Procedure
 {
-    /** Each check waits for a record in every partition, so more would slow the run down. */
-    private static final int MOST_PARTITIONS = 8;
+    /** The limit of partitions. Each check waits for a record in every partition, so more would slow the run down. */
+    private static final int MAX_PARTITIONS = 8;
     private static final Pattern ROW = Pattern.compile("(?m)^" + Orders.TOPIC + " +(\\d+) ");
 
     @Override
@@ -21,22 +21,22 @@ final class AddPartitions implements Procedure
     {
         if (rig.cluster().installation().isRelease())
         {
-            rig.shell().say("  skipped: release 0.1.0 cannot alter topics");
+            rig.shell().print("  skipped: release 0.1.0 cannot alter topics");
             return;
         }
-        final int total = Math.min(MOST_PARTITIONS, partitionsOfOrders(rig) + 1);
+        final int total = Math.min(MAX_PARTITIONS, partitionsOfOrders(rig) + 1);
         final boolean areClientsStopped = rig.random().nextInt(3) == 0;
         if (areClientsStopped)
         {
             rig.clients().killAndDrain();
         }
-        rig.insist("topic alter " + Orders.TOPIC + " --partitions " + total + " --timeout 120s");
+        rig.synodUntilDone("topic alter " + Orders.TOPIC + " --partitions " + total + " --timeout 120s");
         if (areClientsStopped)
         {
             rig.restartClients();
         }
-        // Deployment scripts still have the initial number.
-        rig.insist(Orders.CREATE);
+        // Deployment scripts repeat the creation, with the initial number of partitions.
+        rig.synodUntilDone(Orders.CREATE);
         rig.await(() -> rig.ledger().hasAcknowledged(Orders.TOPIC, Orders.logOf(total - 1)) ?
             List.of() : List.of("the producer does not use " + Orders.logOf(total - 1)));
     }

@@ -23,14 +23,14 @@ final class AlterFullTopic implements Procedure
         final List<Member> members = rig.cluster().members();
         if (!members.get(0).disk().canFill())
         {
-            rig.shell().say("  SKIPPED: mounting a tmpfs needs root");
+            rig.shell().print("  SKIPPED: mounting a tmpfs needs root");
             return;
         }
         final String topic = rig.newName("flood");
         final String line = "x".repeat(RECORD_LENGTH) + "\n";
         Files.writeString(rig.shell().directory().resolve("flood"), line.repeat(RECORDS));
         Files.writeString(rig.shell().directory().resolve("drops"), line.repeat(30));
-        rig.insist("topic create " + topic + " --partitions 1");
+        rig.synodUntilDone("topic create " + topic + " --partitions 1");
         rig.awaitNoMoves();
         rig.synod("topic produce " + topic + " --file flood --quiet --timeout 120s");
         for (final Member member : members)

@@ -15,7 +15,7 @@ final class AlterTopic implements Procedure
     {
         if (rig.cluster().installation().isRelease())
         {
-            rig.shell().say("  skipped: release 0.1.0 cannot alter topics");
+            rig.shell().print("  skipped: release 0.1.0 cannot alter topics");
             return;
         }
         alter(rig, "--retention-age 7d --retention-max-bytes 1g", 1 + rig.random().nextInt(2));
@@ -25,7 +25,8 @@ final class AlterTopic implements Procedure
 
     private static void alter(final Rig rig, final String retention, final int replicas) throws Exception
     {
-        rig.insist("topic alter " + Orders.TOPIC + " " + retention + " --replicas " + replicas + " --timeout 120s");
+        rig.synodUntilDone("topic alter " + Orders.TOPIC + " " + retention + " --replicas " + replicas +
+            " --timeout 120s");
         final String settled = "\\S+ +\\d+ +live +\\d+(,\\d+){" + (replicas - 1) + "} .*";
         rig.await(() ->
         {

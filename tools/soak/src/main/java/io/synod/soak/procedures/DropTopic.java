@@ -13,11 +13,11 @@ final class DropTopic implements Procedure
         final int partitions = AddPartitions.partitionsOfOrders(rig);
         rig.drop("topic", Orders.TOPIC);
         rig.idle(0, 2);
-        rig.insist(Orders.CREATE);
+        rig.synodUntilDone(Orders.CREATE);
         if (partitions > Orders.PARTITIONS)
         {
             // The ledger expects new records in every partition that the topic has had.
-            rig.insist("topic alter " + Orders.TOPIC + " --partitions " + partitions + " --timeout 120s");
+            rig.synodUntilDone("topic alter " + Orders.TOPIC + " --partitions " + partitions + " --timeout 120s");
         }
     }
 }

@@ -16,7 +16,7 @@ final class FillDisk implements Procedure
         final List<Member> members = rig.random().nextBoolean() ? rig.cluster().members() : List.of(rig.anyMember());
         if (!members.get(0).disk().canFill())
         {
-            rig.shell().say("  SKIPPED: mounting a tmpfs needs root");
+            rig.shell().print("  SKIPPED: mounting a tmpfs needs root");
             return;
         }
         Files.writeString(rig.shell().directory().resolve("filler"), ("x".repeat(20_000) + "\n").repeat(150));

@@ -14,16 +14,16 @@ final class MoveMember implements Procedure
         final Member added = rig.cluster().newMember();
         final boolean isGradual = rig.random().nextBoolean();
         added.start("--join");
-        rig.insist("member add " + added.id() + (isGradual ? " --learner" : ""));
+        rig.synodUntilDone("member add " + added.id() + (isGradual ? " --learner" : ""));
         if (isGradual)
         {
-            rig.insist("member promote " + added.id());
+            rig.synodUntilDone("member promote " + added.id());
         }
         rig.awaitHealthy();
         rig.awaitNoMoves();
         if (isGradual)
         {
-            rig.insist("member demote " + old.id());
+            rig.synodUntilDone("member demote " + old.id());
         }
         rig.remove(old);
         rig.awaitNoMoves();

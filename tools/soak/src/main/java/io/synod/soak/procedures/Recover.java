@@ -16,7 +16,7 @@ import io.synod.soak.rig.Rig;
 final class Recover implements Procedure
 {
     /** The ledger permits the loss only of records confirmed at most this long before the failure, or after it. */
-    private static final int MOST_LAG_SECONDS = 10;
+    private static final int MAX_LAG_SECONDS = 10;
     private static final int INCOMPLETE = 5;
 
     @Override
@@ -25,12 +25,12 @@ final class Recover implements Procedure
         rig.awaitNoMoves();
         final String backup = rig.newName("backup");
         final long backupNs = System.nanoTime();
-        rig.insist("backup " + backup);
-        rig.idle(MOST_LAG_SECONDS + 2, MOST_LAG_SECONDS + 6);
+        rig.synodUntilDone("backup " + backup);
+        rig.idle(MAX_LAG_SECONDS + 2, MAX_LAG_SECONDS + 6);
 
         final Member survivor = rig.anyMember();
         final List<Member> lost = rig.cluster().members().stream().filter(member -> !member.equals(survivor)).toList();
-        final long laggingNs = System.nanoTime() - TimeUnit.SECONDS.toNanos(MOST_LAG_SECONDS);
+        final long laggingNs = System.nanoTime() - TimeUnit.SECONDS.toNanos(MAX_LAG_SECONDS);
         lost.forEach(Member::kill);
         rig.expectUnhealthy("a majority is lost");
         survivor.stop();
@@ -42,7 +42,7 @@ final class Recover implements Procedure
             recovery.output().lines().anyMatch(line -> line.startsWith("partial: ") || line.startsWith("gap: "));
         if (needsReview)
         {
-            rig.shell().say("  the report lists work that is applied only in part; restoring the backup instead");
+            rig.shell().print("  the report lists work that is applied only in part; restoring the backup instead");
         }
         else
         {

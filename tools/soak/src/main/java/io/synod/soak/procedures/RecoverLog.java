@@ -10,7 +10,8 @@ import io.synod.soak.rig.Rig;
 
 /**
  * Two replicas of one log are damaged, and the operator continues it from the third, as docs/operating/membership.md
- * says. The survivor is needed for the last acknowledgements, so no record may be lost.
+ * says. The survivor was part of the quorum for the last acknowledgements, so it has every record, and none may be
+ * lost.
  */
 final class RecoverLog implements Procedure
 {

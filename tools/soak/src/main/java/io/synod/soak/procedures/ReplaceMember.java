@@ -36,7 +36,7 @@ final class ReplaceMember implements Procedure
             {
                 rig.ledger().violate(READY, "member " + member.id() + " has not been admitted");
             }
-            rig.insist("member replace " + member.id());
+            rig.synodUntilDone("member replace " + member.id());
         }
         rig.await(() -> becomesReady(member) ? List.of() : List.of("member " + member.id() + " is not ready"));
         lacking.removeAll(member.replicas());

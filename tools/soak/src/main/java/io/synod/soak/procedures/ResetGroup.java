@@ -12,7 +12,7 @@ final class ResetGroup implements Procedure
     {
         rig.clients().killAndDrain();
         final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
-        rig.insist("group reset " + Orders.TOPIC + " " + group + " --to-beginning");
+        rig.synodUntilDone("group reset " + Orders.TOPIC + " " + group + " --to-beginning");
         rig.restartClients();
     }
 }

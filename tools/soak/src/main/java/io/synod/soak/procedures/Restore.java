@@ -30,13 +30,15 @@ class Restore implements Procedure
 
     void beforeBackup(final Rig rig) throws Exception
     {
-        // The backup alone decides what is restored.
+        // By default, nothing needs to be prepared.
     }
 
-    /** An attempt that lacks a log leaves an incomplete backup, which the next one replaces. */
+    /**
+     * Repeats the backup until it is complete. An attempt that misses a log leaves a backup that the next one replaces.
+     */
     void backUp(final Rig rig, final String backup) throws Exception
     {
-        rig.insist("backup --replace " + backup);
+        rig.synodUntilDone("backup --replace " + backup);
     }
 
     /** Derives further restore options from the output of {@code restore --check}. Each starts with a space. */
@@ -47,7 +49,7 @@ class Restore implements Procedure
 
     void onRestored(final Rig rig, final long stoppedNs)
     {
-        // Only what came after the backup is lost.
+        // By default, only the records after the backup are lost, which the ledger knows already.
     }
 
     /** Leaves no member running. */

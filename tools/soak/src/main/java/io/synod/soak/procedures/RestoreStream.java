@@ -11,7 +11,7 @@ final class RestoreStream extends Restore
     {
         if (rig.cluster().installation().isRelease())
         {
-            rig.shell().say("  release 0.1.0 cannot stream named logs: writing a directory");
+            rig.shell().print("  release 0.1.0 cannot stream named logs: writing a directory");
             super.backUp(rig, backup);
         }
         else

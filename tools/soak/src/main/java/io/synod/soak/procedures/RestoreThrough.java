@@ -23,13 +23,13 @@ final class RestoreThrough extends Restore
         lastGood = 0;
         if (rig.cluster().installation().isRelease())
         {
-            rig.shell().say("  release 0.1.0 has no --through for named logs: restoring everything");
+            rig.shell().print("  release 0.1.0 has no --through for named logs: restoring everything");
             return;
         }
         // A backup of the log reaches every command that was acknowledged before it began.
         final String mark = rig.newName("mark");
         mistakeNs = System.nanoTime();
-        rig.insist("backup --replace --log " + LOG + " " + mark);
+        rig.synodUntilDone("backup --replace --log " + LOG + " " + mark);
         lastGood = Long.parseLong(rangeIn(rig.cluster().local("restore --check " + mark).orThrow()).group(2));
         rig.idle(2, 4);
     }

@@ -24,7 +24,7 @@ final class RestoreTopic implements Procedure
     {
         if (rig.cluster().installation().isRelease())
         {
-            rig.shell().say("  skipped: release 0.1.0 cannot restore a topic");
+            rig.shell().print("  skipped: release 0.1.0 cannot restore a topic");
             return;
         }
         final String backup = rig.newName("backup");
@@ -37,7 +37,7 @@ final class RestoreTopic implements Procedure
             throw new IllegalStateException("'group show' lists no partition of the group " + group);
         }
         final List<List<String>> before = records(rig, Orders.TOPIC, partitions);
-        rig.insist("backup " + backup + " --log " + Orders.TOPIC);
+        rig.synodUntilDone("backup " + backup + " --log " + Orders.TOPIC);
         rig.synod("topic restore " + backup + " " + Orders.TOPIC + " --as " + copy + TIMEOUT);
 
         final List<Long> offsets = offsets(rig, copy, group);

@@ -29,7 +29,7 @@ final class SetZones implements Procedure
         final Member added = rig.cluster().newMember();
         final String zone = "zone=zone-" + old.id();
         added.start("--join", "--set", zone);
-        rig.insist("member add " + added.id());
+        rig.synodUntilDone("member add " + added.id());
         rig.await(() -> crowdedLogs(rig, old, added));
         rig.remove(old);
         rig.awaitHealthy();
@@ -49,7 +49,7 @@ final class SetZones implements Procedure
         }
     }
 
-    /** The two members of a zone must come to share its logs, so that each log is on exactly one of them. */
+    /** Reports a problem until each log is on exactly one of the two members that share a zone. */
     private static List<String> crowdedLogs(final Rig rig, final Member old, final Member added) throws IOException
     {
         final String logs = rig.synod("log list --json");

@@ -10,6 +10,6 @@ final class Split implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        rig.insist("partition split " + Bank.STORE + " " + Bank.anyAccount(rig.random()));
+        rig.synodUntilDone("partition split " + Bank.STORE + " " + Bank.anyAccount(rig.random()));
     }
 }

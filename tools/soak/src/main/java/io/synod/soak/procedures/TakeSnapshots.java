@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** Reloads the options and takes snapshots, so that later restarts, moves and backups begin with one. */
+/** Reloads the options and takes snapshots, so that later restarts, moves and backups begin with a snapshot. */
 final class TakeSnapshots implements Procedure
 {
     @Override
@@ -13,8 +13,8 @@ final class TakeSnapshots implements Procedure
         for (final Member member : rig.cluster().members())
         {
             member.configure("retention.snapshotInterval=" + (1 + rig.random().nextInt(4)) + "m");
-            rig.shell().must("kill", "-HUP", Long.toString(member.process().process().pid()));
+            rig.shell().require("kill", "-HUP", Long.toString(member.process().process().pid()));
         }
-        rig.insist("snapshot take");
+        rig.synodUntilDone("snapshot take");
     }
 }

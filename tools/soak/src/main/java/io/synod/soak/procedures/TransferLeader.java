@@ -19,14 +19,14 @@ final class TransferLeader implements Procedure
     {
         final Member leader = rig.leader();
         final List<Member> followers = rig.cluster().members().stream().filter(each -> !each.equals(leader)).toList();
-        rig.insist("member transfer " + followers.get(rig.random().nextInt(followers.size())).id());
+        rig.synodUntilDone("member transfer " + followers.get(rig.random().nextInt(followers.size())).id());
         if (rig.random().nextBoolean())
         {
             final Member successor = rig.leader();
-            rig.insist("member priority " + successor.id() + " 4");
+            rig.synodUntilDone("member priority " + successor.id() + " 4");
             rig.await(() -> rig.leader().equals(successor) ? List.of("the member with the worst priority leads") :
                 List.of());
-            rig.insist("member priority " + successor.id() + " 0");
+            rig.synodUntilDone("member priority " + successor.id() + " 0");
         }
         if (!rig.cluster().installation().isRelease())
         {
@@ -41,12 +41,12 @@ final class TransferLeader implements Procedure
             .results().map(match -> match.group(1)).toList();
         final String chosen = voters.isEmpty() ?
             Integer.toString(rig.anyMember().id()) : voters.get(rig.random().nextInt(voters.size()));
-        rig.insist("member transfer " + chosen + " --log " + Orders.TOPIC);
+        rig.synodUntilDone("member transfer " + chosen + " --log " + Orders.TOPIC);
         rig.await(() ->
         {
             final Outcome first = rig.cluster().synod("log describe " + Orders.TOPIC + "/0 --json");
             return first.output().contains("\"leader\":" + chosen + ",") ? List.of() : List.of(first.toString());
         });
-        rig.insist("log alter --prefix " + Orders.TOPIC + "/ --leader auto");
+        rig.synodUntilDone("log alter --prefix " + Orders.TOPIC + "/ --leader auto");
     }
 }

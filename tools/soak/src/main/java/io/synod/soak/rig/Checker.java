@@ -28,15 +28,15 @@ public final class Checker
 
     private final Rig rig;
     private final Ledger ledger;
-    /** The steps that this check has printed. */
+    /** The recovery steps that the current check has printed, so that none is printed twice. */
     private final Set<String> printed = new HashSet<>();
     /**
-     * A client may notice a loss only after a lease has expired, so a loss may stop clients in two consecutive checks.
+     * How many drops and restores there had been when the check before the previous one ended. A client may notice a
+     * loss only after a lease has expired, so one loss may stop clients in two consecutive checks.
      */
     private int lossesBeforePreviousCheck;
     private int lossesBeforeThisCheck;
 
-    /** The rig need not be started yet. */
     public Checker(final Rig rig)
     {
         this.rig = rig;
@@ -78,6 +78,7 @@ public final class Checker
         return arrears;
     }
 
+    /** Adds the stopped tasks to the problems, does what their errors recommend, and resumes them. */
     private List<String> withStops(final List<String> problems) throws Exception
     {
         final List<String> all = new ArrayList<>(problems);
@@ -96,7 +97,7 @@ public final class Checker
                 command.map(arguments -> "synod " + arguments).or(stop::statement).orElse("resuming it");
             if (printed.add(step))
             {
-                rig.shell().say(step);
+                rig.shell().print(step);
             }
             if (command.isPresent())
             {
@@ -107,7 +108,7 @@ public final class Checker
                 rig.database("postgres").execute(stop.statement().get());
             }
             rig.clients().stops.remove(stop.task());
-            rig.clients().must("resume " + stop.task());
+            rig.clients().require("resume " + stop.task());
         }
         return all;
     }
@@ -119,13 +120,16 @@ public final class Checker
         for (final MatchResult branch : RESTORED_BRANCH.matcher(list.output()).results().toList())
         {
             final String action = isCommittedElsewhere(branch.group(2)) ? " commit" : " rollback";
-            rig.shell().say("  synod xa resolve " + branch.group(1) + action);
+            rig.shell().print("  synod xa resolve " + branch.group(1) + action);
             rig.cluster().synod("xa resolve " + branch.group(1) + action);
         }
         return Rig.problemOf(list);
     }
 
-    /** Checks several times, because the databases also differ briefly while a transaction commits. */
+    /**
+     * Whether the other database has committed rows that this one lacks. It checks several times, because the databases
+     * also differ briefly while a transaction commits.
+     */
     private boolean isCommittedElsewhere(final String database)
     {
         return IntStream.range(0, 10).allMatch(attempt ->

@@ -52,7 +52,7 @@ public final class ClientProcess extends JavaProcess
         reader.join();
     }
 
-    /** Sends an order to the process, and returns its failure, if any. */
+    /** Sends one of the {@link Application}'s orders, such as {@code audit}, and returns its failure, if any. */
     Optional<String> order(final String order) throws IOException, InterruptedException
     {
         process().getOutputStream().write((order + "\n").getBytes(UTF_8));
@@ -65,7 +65,7 @@ public final class ClientProcess extends JavaProcess
         return Optional.of(answer).filter(failure -> !failure.isEmpty());
     }
 
-    void must(final String order) throws IOException, InterruptedException
+    void require(final String order) throws IOException, InterruptedException
     {
         final Optional<String> failure = order(order);
         if (failure.isPresent())

@@ -49,7 +49,10 @@ public final class Rig
     private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
     private boolean areMembersUpgraded;
-    /** An open client keeps its rights, so this changes only while the application is down. */
+    /**
+     * Whether clients get {@link Grant#least}. An open client keeps its rights, so this changes only while the
+     * application is down.
+     */
     private boolean usesLeastRights;
     private ClientProcess clients;
     private int names;
@@ -91,8 +94,8 @@ public final class Rig
             }
         }
         clients = launch();
-        clients.must("create");
-        clients.must("start");
+        clients.require("create");
+        clients.require("start");
     }
 
     /** Ends all processes. */
@@ -148,7 +151,7 @@ public final class Rig
     public ClientProcess startClients() throws IOException, InterruptedException
     {
         final ClientProcess process = launch();
-        process.must("start");
+        process.require("start");
         return process;
     }
 
@@ -170,7 +173,10 @@ public final class Rig
         clients = startClients();
     }
 
-    /** From its next restart on, the application has credentials that the last release rejects. */
+    /**
+     * Notes that all members run the version under test. From its next restart on, the application has credentials that
+     * the last release rejects.
+     */
     public void onMembersUpgraded()
     {
         areMembersUpgraded = true;
@@ -209,7 +215,7 @@ public final class Rig
         return random;
     }
 
-    /** For the transcript, and for other programs. */
+    /** The shell, which writes the transcript and runs other programs. */
     public Shell shell()
     {
         return shell;
@@ -233,8 +239,11 @@ public final class Rig
         return cluster.synod(arguments).orThrow();
     }
 
-    /** Repeats a command that the cluster may reject for a while, such as a membership change, until it succeeds. */
-    public void insist(final String arguments) throws Exception
+    /**
+     * Repeats a {@code synod} command until it succeeds. The cluster may reject some, such as membership changes, for a
+     * while.
+     */
+    public void synodUntilDone(final String arguments) throws Exception
     {
         await(() -> problemOf(cluster.synod(arguments)));
     }
@@ -243,14 +252,14 @@ public final class Rig
     public void remove(final Member member) throws Exception
     {
         member.process().expectExit();
-        insist("member remove " + member.id());
+        synodUntilDone("member remove " + member.id());
         cluster.discard(member);
     }
 
     /** Drops a log or a topic with a command, and permits the loss of its records in the ledger. */
     public void drop(final String kind, final String name) throws IOException
     {
-        shell.say("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
+        shell.print("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
         ledger.announceDrop(name, System.nanoTime());
         losses++;
     }
@@ -258,7 +267,7 @@ public final class Rig
     /** Permits, in the ledger, the losses of a successful restore. Call it before any member starts. */
     public void onRestored(final long backupNs, final long stoppedNs) throws IOException, InterruptedException
     {
-        clients.must("restored");
+        clients.require("restored");
         ledger.announceRestore(backupNs, stoppedNs);
         losses++;
     }
@@ -266,7 +275,7 @@ public final class Rig
     /** Recovers a log whose survivor has every acknowledged record. Clients may stop, but no record may be lost. */
     public void recoverLog(final String name) throws IOException
     {
-        shell.say("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
+        shell.print("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
         losses++;
     }
 

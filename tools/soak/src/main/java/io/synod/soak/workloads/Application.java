@@ -55,7 +55,7 @@ public final class Application
         {
             try
             {
-                application.obey(order.split(" "));
+                application.execute(order.split(" "));
                 Event.DONE.report("");
             }
             catch (final Exception ex)
@@ -67,7 +67,7 @@ public final class Application
         System.exit(0);
     }
 
-    private void obey(final String[] order) throws Exception
+    private void execute(final String[] order) throws Exception
     {
         switch (order[0])
         {
@@ -110,7 +110,7 @@ public final class Application
         }
     }
 
-    /** One of instance, members, etcd, zookeeper, kafka, postgres, mariadb and released. */
+    /** Returns a setting. Its name is instance, members, etcd, zookeeper, kafka, postgres, mariadb or released. */
     static String setting(final String name)
     {
         return Objects.requireNonNull(System.getProperty("soak." + name), name);
@@ -170,7 +170,7 @@ public final class Application
         return setting("instance") + "-" + lastId.incrementAndGet();
     }
 
-    /** Starts a task on its own thread. */
+    /** Starts a task on a dedicated thread. */
     void run(final String name, final Task.Body body)
     {
         final Task task = new Task(name, body);

@@ -9,7 +9,10 @@ import io.synod.node.SynodClient;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 
-/** A group that fails at some orders. Each order must be handled, or be read from the dead-letter topic. */
+/**
+ * A consumer group whose handler fails for some orders. Each order must be handled, or be read from the dead-letter
+ * topic.
+ */
 final class DeadLetters implements Workload
 {
     static final String GROUP = "inspection";
@@ -39,7 +42,8 @@ final class DeadLetters implements Workload
         }
         application.consume(GROUP, Orders.TOPIC, () ->
         {
-            // A confined failure provides only a message. Without confinement, the same failure reaches the operator.
+            // A failure that stops only its partition provides just a message. So the second listener stops as a whole,
+            // and its exception reaches the operator.
             for (final boolean isConfined : List.of(true, false))
             {
                 new Inspector(Orders.open(application.client(GRANT), TOPIC), isConfined)

@@ -31,7 +31,7 @@ public enum Event
     /** The failure of an order, or an empty field. */
     DONE;
 
-    /** Unbuffered, so that a killed process has reported everything that it did. */
+    /** The standard output. It is unbuffered, so that a killed process has reported everything that it did. */
     private static final PrintStream PIPE = new PrintStream(new FileOutputStream(FileDescriptor.out), false, UTF_8);
 
     void report(final Object... fields)

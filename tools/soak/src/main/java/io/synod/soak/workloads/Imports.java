@@ -62,7 +62,10 @@ final class Imports implements Workload
         });
     }
 
-    /** A separate class, because the last release has no producers. */
+    /**
+     * One use of the producer, from opening to closing. It is a separate class, because the last release has no
+     * producers.
+     */
     private static final class Epoch
     {
         /** Returns false if a member is too old. */
@@ -90,7 +93,7 @@ final class Imports implements Workload
             {
                 Application.await(producer.append(number, ("duplicate-" + number).getBytes(UTF_8)));
             }
-            // After a timeout, the last number lags behind. Reopening the producer resolves that.
+            // After a timeout, the producer's last number is out of date, so stop. Reopening the producer corrects it.
             for (int pair = 0; pair < PAIRS_PER_EPOCH && producer.lastNumber() == last + 2L * pair; pair++)
             {
                 final String id = application.newId();
@@ -113,7 +116,7 @@ final class Imports implements Workload
         return Map.of(LOG, idsOf(commands.subList(0, (int)Math.min(commands.size(), end - 1))));
     }
 
-    /** A duplicate, or half of a pair, yields an id that was never sent. */
+    /** Extracts the records' ids. A duplicate, or half of a pair, yields an id that was never sent. */
     private static List<String> idsOf(final List<String> commands)
     {
         final List<String> ids = new ArrayList<>();

@@ -17,8 +17,9 @@ import io.synod.topics.TopicListener;
 import io.synod.topics.TopicRecord;
 
 /**
- * One listener of {@link DeadLetters}, with two threads. Some orders fail, some dead letters are rejected once, which
- * stops their partition, and some orders pause theirs. It checks that no order overtakes an unfinished one.
+ * One listener of {@link DeadLetters}, with two threads. Its handler fails for some orders, and pauses the partition at
+ * others. Some dead letters are rejected once, which stops their partition. It checks that no order overtakes an
+ * unfinished one.
  */
 final class Inspector
 {
@@ -32,12 +33,14 @@ final class Inspector
     // Guarded by this object's monitor. The maps are keyed by partition.
     private final Map<Integer, Long> unfinished = new HashMap<>();
     private final Map<Integer, Long> finishedThrough = new HashMap<>();
-    /** A thread that has lost its lease may still get one record after another thread has paused the partition. */
+    /**
+     * The thread that has paused each partition. Another thread, which has lost its lease, may still get one record.
+     */
     private final Map<Integer, Thread> pausedBy = new HashMap<>();
     private final Set<String> rejected = new HashSet<>();
     private TopicListener listener;
 
-    /** It has no stack trace, which would fill the log and the topic. */
+    /** A deliberate failure. It has no stack trace, which would fill the log and the topic. */
     private static final class BadOrder extends RuntimeException
     {
         private static final long serialVersionUID = 1;

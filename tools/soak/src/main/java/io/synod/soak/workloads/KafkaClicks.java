@@ -79,7 +79,7 @@ final class KafkaClicks implements Workload
             "retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000);
     }
 
-    /** It does not wait for acknowledgements, so several batches are in flight during a fault. */
+    /** Sends records without waiting for acknowledgements, so that several batches are in flight during a fault. */
     private void produce(final Application application) throws Exception
     {
         final CompletableFuture<Void> end = new CompletableFuture<>();

@@ -22,7 +22,10 @@ final class MainLog implements Workload
     private static final String STREAM = "main";
     private static final String READER = "main-reader";
     private static final String MARK = "soak:";
-    /** The store of 0.1.0, which the main log hosts, replaces the text of a client without {@code read}. */
+    /**
+     * Includes {@code read}, because in 0.1.0 the main log's store replaces the commands of a client without that
+     * right.
+     */
     private static final Grant GRANT = new Grant(STREAM, "--may append,read");
 
     @Override
@@ -59,7 +62,7 @@ final class MainLog implements Workload
         return text.startsWith(MARK) ? Optional.of(text.substring(MARK.length())) : Optional.empty();
     }
 
-    /** The sequence of the next command, by a method that the last release has too. */
+    /** Returns the sequence of the next command, using only API that the last release has too. */
     static long endOf(final OrderedLog log)
     {
         try (Subscription now = log.subscribe(Start.now(), (sequence, timeNs, session, buffer, offset, length) -> {}))

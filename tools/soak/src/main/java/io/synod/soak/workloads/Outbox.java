@@ -53,7 +53,7 @@ final class Outbox implements Workload
         return Application.isReleased() ? Map.of() : Map.of(TOPIC, Orders.readAll(auditor, TOPIC));
     }
 
-    /** A separate class, so that the jars of the last release need not load it. */
+    /** The producer's loop. It is a separate class, so that it is not loaded with the jars of the last release. */
     private static final class Relay
     {
         private final Application application;
@@ -64,7 +64,10 @@ final class Outbox implements Workload
             this.application = application;
         }
 
-        /** After a restore, it starts without records to resend, because the ledger expects lost ones to stay lost. */
+        /**
+         * After a restore, this starts again with nothing to resend, because the ledger expects lost records to stay
+         * lost.
+         */
         void run() throws Exception
         {
             final Topic topic = Orders.open(application.client(GRANT), TOPIC);

@@ -18,8 +18,9 @@ import org.apache.zookeeper.KeeperException;
 import io.synod.SynodException;
 
 /**
- * A writer or a consumer. Its body opens its handles, and uses them until they fail. After a permanent failure the
- * task reports the error, and runs its body again only when the operator has done what the error says.
+ * A writer or a consumer, on a dedicated thread. Its body opens the clients that it needs, and uses them until they
+ * fail. After a permanent failure the task reports the error, and runs its body again only when the operator has done
+ * what the error says.
  */
 final class Task implements Runnable
 {

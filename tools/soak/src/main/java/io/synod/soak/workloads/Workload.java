@@ -17,13 +17,13 @@ public interface Workload
             new DeadLetters(), new Copies(), new Outbox(), new KafkaClicks());
     }
 
-    /** The least rights that the manual says its clients need. */
+    /** The credentials of this workload's clients, with the least rights that the manual requires. */
     default List<Grant> grants()
     {
         return List.of();
     }
 
-    /** The arguments of the {@code synod} commands that create what it needs. */
+    /** The arguments of the {@code synod} commands that create this workload's logs and topics. */
     default List<String> creationCommands()
     {
         return List.of();
@@ -41,7 +41,7 @@ public interface Workload
     /** Does what the manual requires of its clients between a restore and the start of the members. */
     default void onRestored()
     {
-        // Native clients notice a restore by themselves.
+        // Native clients notice a restore automatically.
     }
 
     /**

@@ -21,7 +21,7 @@ import io.synod.store.Store;
 import io.synod.xa.SynodXa;
 
 /**
- * Writes rows to PostgreSQL and MariaDB in XA transactions: transfers of its own, and each order together with the
+ * Writes rows to PostgreSQL and MariaDB in XA transactions: generated transfers, and each order together with the
  * consumer's offset. Only one transaction is open at a time, so {@link #isCommittedElsewhere} can judge a branch.
  */
 public final class XaTransfers implements Workload
@@ -34,7 +34,7 @@ public final class XaTransfers implements Workload
 
     private SynodXa xa;
 
-    /** Whether the other database has rows that this one lacks. The function returns the ids in a database's table. */
+    /** Whether the other database has committed rows that this one lacks. */
     public static boolean isCommittedElsewhere(final String database, final Rows rows) throws SQLException
     {
         final String other = DATABASES.get(1 - DATABASES.indexOf(database));
@@ -139,7 +139,8 @@ public final class XaTransfers implements Workload
 
     private boolean ship(final List<String> ids, final Task.Body advance) throws Exception
     {
-        // Before and after the commit: the ledger needs to know whether a backup can have preceded it.
+        // Report the delivery before and after the commit, so that the ledger knows whether a backup can have preceded
+        // the commit.
         final Runnable report =
             () -> tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), String.join(",", ids)));
         report.run();

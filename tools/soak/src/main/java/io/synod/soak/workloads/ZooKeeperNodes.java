@@ -59,7 +59,7 @@ final class ZooKeeperNodes implements Workload
             while (true)
             {
                 final String id = application.newId();
-                // Sequential, so that a request that is applied twice leaves two nodes.
+                // The node is sequential, so that a request that is applied twice leaves two nodes.
                 Application.write(STREAM, id, "main", () -> session.create("/" + PREFIX + id + "_", new byte[0],
                     ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
             }
