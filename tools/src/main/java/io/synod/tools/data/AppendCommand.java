@@ -17,7 +17,6 @@ import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.ClientCommand;
-import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.LogChoice;
 import io.synod.tools.cli.StandardOutput;
