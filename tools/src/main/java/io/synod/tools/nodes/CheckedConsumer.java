@@ -73,9 +73,15 @@ final class CheckedConsumer implements AssignmentListener
     /** The handler throws until this time. */
     private long failsUntilNs;
 
+    /** A deliberate failure. It has no stack trace: dead letters would include it, and a seed's run depend on it. */
     private static final class HandlerFailure extends RuntimeException
     {
         private static final long serialVersionUID = 1L;
+
+        HandlerFailure()
+        {
+            super(null, null, false, false);
+        }
     }
 
     /** With {@code areFaultsOver}, each handover of a partition by this consumer must be orderly. */

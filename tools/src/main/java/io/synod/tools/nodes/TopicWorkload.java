@@ -133,7 +133,7 @@ final class TopicWorkload
         final LogsHost host, final Topic topic, final String group, final int partitions)
     {
         return Loops.untilDone(() -> storeOf(host, topic).commit(Txn.of(IntStream.range(0, partitions).mapToObj(each ->
-            new GroupKeys(group).putOffset(each, GroupOffset.first(topic.partitionLog(each).logId())))
+            new GroupKeys(group).putOffset(each, GroupOffset.of(topic.partitionLog(each).logId(), 1)))
             .toArray(Op[]::new))));
     }
 
