@@ -20,7 +20,7 @@ public final class JvmFlags
      * Checks that Agrona's buffers can use a package that the JDK does not export. Without the flag the first buffer
      * fails with an IllegalAccessError that does not name it.
      *
-     * @throws ConfigException if the flag is missing; the message says where to add it.
+     * @throws ConfigException if the flag is missing; the message explains where to add it.
      */
     public static void check()
     {
