@@ -10,20 +10,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.FromPosition;
 import io.synod.ListenerStatus;
-import io.synod.LogPosition;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.PositionException;
 import io.synod.Start;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.store.Op;
@@ -160,33 +157,22 @@ public final class ConsumerGroup
         }
     }
 
-    /**
-     * Checks an offset as a consumer would. Returns where to resume, or empty to keep the offset. A subscription
-     * reports only an invalid position, so a second subscription reads the preceding record to confirm a valid one.
-     */
+    /** Checks an offset as a consumer would. Returns where to resume, or empty to keep the offset. */
     private Optional<Start> unreadFrom(final StoredGroups.Entry entry) throws InterruptedException
     {
         final OrderedLog log = topic.partitionLog(entry.partition());
-        final LogPosition position = entry.offset().position();
-        final long next = position.nextSequence();
-        final AtomicBoolean hasSameTime = new AtomicBoolean(next == 1 || position.timeNs() == LogPosition.UNKNOWN_TIME);
-        final CommandHandler compare = (sequence, timeNs, session, bytes, offset, length) ->
-            hasSameTime.compareAndSet(false, sequence == next - 1 && timeNs == position.timeNs());
         final long startNs = System.nanoTime();
-        try (Subscription check = log.subscribe(position, Topic::ignore);
-            Subscription preceding = log.subscribe(Math.max(1, next - 1), compare))
+        try (FromPosition check = new FromPosition(log, entry.offset().position(), Topic::ignore))
         {
-            do
+            while (!check.isChecked())
             {
                 if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(Futures.TIMEOUT_S))
                 {
                     throw Futures.failure("check partition " + entry.partition() + " for " + this,
                         new TimeoutException());
                 }
-                check.poll(1);
-                preceding.poll(1, CHECK_INTERVAL);
+                check.poll(1, CHECK_INTERVAL);
             }
-            while (preceding.nextSequence() < next || !hasSameTime.get());
             return Optional.empty();
         }
         catch (final LogTruncatedException ex)
