@@ -96,7 +96,8 @@ public final class SimRun
             setUp.accept(simulation.cluster);
             simulation.run();
         }
-        catch (final RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError found)
+        catch (final RuntimeException | AssertionError | InvariantViolation | StackOverflowError |
+            OutOfMemoryError found)
         {
             failure = describe(found);
         }
@@ -112,7 +113,7 @@ public final class SimRun
             simulation.run();
             return null;
         }
-        catch (final RuntimeException | AssertionError found)
+        catch (final RuntimeException | AssertionError | InvariantViolation found)
         {
             return describe(found);
         }
