@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.xa;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.function.Supplier;
 
 import com.arjuna.ats.arjuna.common.Uid;
@@ -11,45 +8,32 @@ import com.arjuna.ats.arjuna.coordinator.ActionManager;
 import com.arjuna.ats.arjuna.coordinator.BasicAction;
 import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
 import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
+import com.arjuna.ats.arjuna.state.InputObjectState;
+import com.arjuna.ats.arjuna.state.OutputObjectState;
 
 /**
  * Narayana's object store. Narayana's first write for a transaction is its decision to commit, which this class logs in
  * Synod. Narayana's own record is not stored, because only its recovery manager would read it, and {@link Recovery}
  * replaces that.
  */
-record DecisionStore(Supplier<Coordinator> coordinator) implements InvocationHandler
+final class DecisionStore implements ObjectStoreAPI
 {
     private static final String TRANSACTION = "/StateManager/BasicAction/TwoPhaseCoordinator/AtomicAction";
 
-    /** Returns the store as a proxy, because it supports only a few of the interface's methods. */
-    ObjectStoreAPI proxy()
-    {
-        return (ObjectStoreAPI)Proxy.newProxyInstance(
-            ObjectStoreAPI.class.getClassLoader(), new Class<?>[]{ObjectStoreAPI.class}, this);
-    }
+    private final Supplier<Coordinator> coordinator;
 
-    @Override
-    public Object invoke(final Object proxy, final Method method, final Object[] args) throws ObjectStoreException
+    DecisionStore(final Supplier<Coordinator> coordinator)
     {
-        return switch (method.getName())
-        {
-            case "write_committed" -> logDecision((Uid)args[0], (String)args[1]);
-            // Nothing is removed, because each branch's record is deleted when that branch is known to have ended.
-            case "remove_committed" -> true;
-            case "start", "stop", "sync" -> null;
-            case "fullCommitNeeded" -> false;
-            case "getStoreName", "toString" -> "Synod";
-            case "equals" -> proxy == args[0];
-            case "hashCode" -> System.identityHashCode(proxy);
-            default -> throw unsupported();
-        };
+        this.coordinator = coordinator;
     }
 
     /**
      * Logs the decision to commit. Narayana rolls back if this method throws. So if the outcome is unknown, it returns
      * normally, and each branch's commit throws instead.
      */
-    private boolean logDecision(final Uid uid, final String type) throws ObjectStoreException
+    @Override
+    public boolean write_committed(final Uid uid, final String type, final OutputObjectState state)
+        throws ObjectStoreException
     {
         if (!TRANSACTION.equals(type))
         {
@@ -68,6 +52,114 @@ record DecisionStore(Supplier<Coordinator> coordinator) implements InvocationHan
             throw refusal;
         }
         return true;
+    }
+
+    /** Does nothing, because each branch's record is deleted when that branch is known to have ended. */
+    @Override
+    public boolean remove_committed(final Uid uid, final String type)
+    {
+        return true;
+    }
+
+    @Override
+    public String getStoreName()
+    {
+        return "Synod";
+    }
+
+    @Override
+    public void start()
+    {
+    }
+
+    @Override
+    public void stop()
+    {
+    }
+
+    @Override
+    public void sync()
+    {
+    }
+
+    @Override
+    public boolean fullCommitNeeded()
+    {
+        return false;
+    }
+
+    @Override
+    public InputObjectState read_committed(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean allObjUids(final String type, final InputObjectState uids, final int state)
+        throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean allObjUids(final String type, final InputObjectState uids) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean allTypes(final InputObjectState types) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public int currentState(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean hide_state(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean reveal_state(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean isType(final Uid uid, final String type, final int state) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean commit_state(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public InputObjectState read_uncommitted(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean remove_uncommitted(final Uid uid, final String type) throws ObjectStoreException
+    {
+        throw unsupported();
+    }
+
+    @Override
+    public boolean write_uncommitted(final Uid uid, final String type, final OutputObjectState state)
+        throws ObjectStoreException
+    {
+        throw unsupported();
     }
 
     private static ObjectStoreException unsupported()

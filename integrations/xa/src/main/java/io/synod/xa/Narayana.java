@@ -10,7 +10,6 @@ import com.arjuna.ats.arjuna.common.arjPropertyManager;
 import com.arjuna.ats.arjuna.common.recoveryPropertyManager;
 import com.arjuna.ats.arjuna.coordinator.TxControl;
 import com.arjuna.ats.arjuna.exceptions.ObjectStoreException;
-import com.arjuna.ats.arjuna.objectstore.ObjectStoreAPI;
 import com.arjuna.ats.arjuna.objectstore.StoreManager;
 import com.arjuna.ats.internal.arjuna.utils.UuidProcessId;
 import com.arjuna.ats.internal.jta.resources.arjunacore.XAResourceRecord;
@@ -108,7 +107,7 @@ final class Narayana
 
     private static void configure(final String name) throws CoreEnvironmentBeanException
     {
-        final ObjectStoreAPI store = new DecisionStore(() -> current).proxy();
+        final DecisionStore store = new DecisionStore(() -> current);
         try
         {
             final StoreManager unused = new StoreManager(store, store, store);
